@@ -95,14 +95,14 @@ fn start(servers: u64) -> World {
     World::new(&scenario(servers)).expect("the scenario is sound")
 }
 
-/*>>run_untraced*/ fn quiet(start: &World) -> f64 {
+fn run_untraced(start: &World) -> f64 {
     let mut world = start.clone();
     world.run(Time::NEVER, &mut ());
     world.metrics().all.turnaround.p99
 }
 
 /// Runs a copy of `start` with tracing. `trace` is reused across runs, as in a long session whose trace is full.
-/*>>run_traced*/ fn traced(start: &World, trace: &mut Trace) -> (f64, usize) {
+fn run_traced(start: &World, trace: &mut Trace) -> (f64, usize) {
     let mut world = start.clone();
     trace.truncate(Seq(0));
     world.run(Time::NEVER, trace);
@@ -165,7 +165,9 @@ fn pending_timers() -> u64 {
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
-    use super::{EVENTS_MAX, TASKS, TIMERS, Trace, bare, bare_timers, black_box, pending_timers, quiet, start, traced};
+    use super::{
+        EVENTS_MAX, TASKS, TIMERS, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced, start,
+    };
     use criterion::{Criterion, Throughput, criterion_group};
 
     fn queueing(c: &mut Criterion) {
@@ -175,8 +177,8 @@ mod native {
             let start = start(servers);
             let mut trace = Trace::new(EVENTS_MAX);
             group.bench_function("bare", |b| b.iter(|| black_box(bare(servers))));
-            group.bench_function("world", |b| b.iter(|| black_box(quiet(&start))));
-            group.bench_function("traced", |b| b.iter(|| black_box(traced(&start, &mut trace))));
+            group.bench_function("world", |b| b.iter(|| black_box(run_untraced(&start))));
+            group.bench_function("traced", |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
             group.finish();
         }
     }
@@ -197,7 +199,7 @@ criterion::criterion_main!(native::benches);
 
 #[cfg(target_arch = "wasm32")]
 mod browser {
-    use super::{EVENTS_MAX, Trace, bare, bare_timers, black_box, pending_timers, quiet, start, traced};
+    use super::{EVENTS_MAX, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced, start};
     use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
 
     wasm_bindgen_test_configure!(run_in_dedicated_worker);
@@ -208,8 +210,8 @@ mod browser {
             let start = start(servers);
             let mut trace = Trace::new(EVENTS_MAX);
             c.bench_function(&format!("mm{servers}/bare"), |b| b.iter(|| black_box(bare(servers))));
-            c.bench_function(&format!("mm{servers}/world"), |b| b.iter(|| black_box(quiet(&start))));
-            c.bench_function(&format!("mm{servers}/traced"), |b| b.iter(|| black_box(traced(&start, &mut trace))));
+            c.bench_function(&format!("mm{servers}/world"), |b| b.iter(|| black_box(run_untraced(&start))));
+            c.bench_function(&format!("mm{servers}/traced"), |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
         }
         c.bench_function("timers/bare", |b| b.iter(|| black_box(bare_timers())));
         c.bench_function("timers/pending", |b| b.iter(|| black_box(pending_timers())));

@@ -19,10 +19,10 @@ const ITEMS: usize = 15;
 const INSTANCES: u64 = 60;
 
 /// A problem instance, as a closure that solves it.
-/*>>Instance*/ type Question = Box<dyn Fn() -> u64>;
+type Instance = Box<dyn Fn() -> u64>;
 
 /// The name of a problem, and a function that generates an instance from a seed.
-/*>>Problem*/ type Kind = (&'static str, fn(u64) -> Question);
+type Problem = (&'static str, fn(u64) -> Instance);
 
 fn steps<T>(search: &Search<T>) -> u64 {
     assert!(search.proved, "15 items are decided");
@@ -35,7 +35,7 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
 }
 
 /// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a bin.
-fn vectors(seed: u64) -> Question {
+fn vectors(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
     let max = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
@@ -45,7 +45,7 @@ fn vectors(seed: u64) -> Question {
 }
 
 /// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and some pairs of items that must not share a node.
-fn nodes(seed: u64) -> Question {
+fn nodes(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "nodes");
     let node = |rng: &mut Rng| {
         let capacity = vec![4 << draw(rng, 0, 2), 8 << draw(rng, 0, 3)];
@@ -61,11 +61,10 @@ fn nodes(seed: u64) -> Question {
 }
 
 /// Generates a generalised assignment instance as in Osman (1995), with five agents whose capacities are 80 to 95 % of an even share.
-fn agents(seed: u64) -> Question {
+fn agents(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "agents");
-    let mut table = |min, max| -> Vec<Vec<u64>> {
-        (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect()
-    };
+    let mut table =
+        |min, max| -> Vec<Vec<u64>> { (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect() };
     let cost: Vec<Vec<i64>> = table(15, 25).iter().map(|row| row.iter().map(|&cost| cost as i64).collect()).collect();
     let load = table(5, 25);
     let share = [80, 88, 95][seed as usize % 3];
@@ -74,17 +73,18 @@ fn agents(seed: u64) -> Question {
 }
 
 /// Returns every problem's name and instances, with the hardest instance first.
-/*>>problems*/ fn kinds() -> Vec<(&'static str, Vec<Question>)> {
-    let problems: [Kind; 3] = [("vector packing", vectors), ("least cost", nodes), ("generalised assignment", agents)];
-    let with_instances = |(name, generate): Kind| {
-        let mut instances: Vec<Question> = (0..INSTANCES).map(generate).collect();
+fn problems() -> Vec<(&'static str, Vec<Instance>)> {
+    let problems: [Problem; 3] =
+        [("vector packing", vectors), ("least cost", nodes), ("generalised assignment", agents)];
+    let with_instances = |(name, generate): Problem| {
+        let mut instances: Vec<Instance> = (0..INSTANCES).map(generate).collect();
         instances.sort_by_cached_key(|solve| std::cmp::Reverse(solve()));
         (name, instances)
     };
     problems.map(with_instances).into()
 }
 
-/*>>solve_all*/ fn all(instances: &[Question]) -> u64 {
+fn solve_all(instances: &[Instance]) -> u64 {
     instances.iter().map(|solve| solve()).sum()
 }
 
@@ -93,11 +93,11 @@ const RULES: [&str; 6] =
     ["assignment", "knapsack", "vector_packing", "generalized_assignment", "linear_relaxation", "min_cost"];
 
 /// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which are partly occupied.
-fn decisions(rule: &'static str) -> Vec<Question> {
+fn decisions(rule: &'static str) -> Vec<Instance> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }
 
-fn decision(rule: &str, seed: u64) -> Question {
+fn decision(rule: &str, seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "decision");
     let policy = PlacePolicy::new(rule).expect("the table has it");
     let node = |rng: &mut Rng, id: u16| {
@@ -140,14 +140,14 @@ fn decision(rule: &str, seed: u64) -> Question {
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
-    use super::{RULES, all, black_box, decisions, kinds};
+    use super::{RULES, black_box, decisions, problems, solve_all};
     use criterion::{Criterion, criterion_group};
 
     fn exact(c: &mut Criterion) {
-        for (name, instances) in kinds() {
+        for (name, instances) in problems() {
             let mut group = c.benchmark_group(format!("{name}, 15 items"));
             group.sample_size(20);
-            group.bench_function("all 60", |b| b.iter(|| black_box(all(&instances))));
+            group.bench_function("all 60", |b| b.iter(|| black_box(solve_all(&instances))));
             group.bench_function("the hardest", |b| b.iter(|| black_box(instances[0]())));
             group.finish();
         }
@@ -155,7 +155,7 @@ mod native {
         group.sample_size(20);
         for rule in RULES {
             let instances = decisions(rule);
-            group.bench_function(rule, |b| b.iter(|| black_box(all(&instances))));
+            group.bench_function(rule, |b| b.iter(|| black_box(solve_all(&instances))));
         }
         group.finish();
     }
@@ -168,21 +168,21 @@ criterion::criterion_main!(native::benches);
 
 #[cfg(target_arch = "wasm32")]
 mod browser {
-    use super::{RULES, all, black_box, decisions, kinds};
+    use super::{RULES, black_box, decisions, problems, solve_all};
     use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
 
     wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
     #[wasm_bindgen_bench]
     fn exact(c: &mut Criterion) {
-        for (name, instances) in kinds() {
-            c.bench_function(&format!("{name}, 15 items/all 60"), |b| b.iter(|| black_box(all(&instances))));
+        for (name, instances) in problems() {
+            c.bench_function(&format!("{name}, 15 items/all 60"), |b| b.iter(|| black_box(solve_all(&instances))));
             c.bench_function(&format!("{name}, 15 items/the hardest"), |b| b.iter(|| black_box(instances[0]())));
         }
         for rule in RULES {
             let instances = decisions(rule);
             let name = format!("60 decisions on 15 tasks/{rule}");
-            c.bench_function(&name, |b| b.iter(|| black_box(all(&instances))));
+            c.bench_function(&name, |b| b.iter(|| black_box(solve_all(&instances))));
         }
     }
 }

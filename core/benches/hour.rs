@@ -17,7 +17,7 @@ const HOUR: u64 = 3_600_000_000;
 const MB_MAX: f64 = 200.0;
 const MS_MAX: f64 = 100.0;
 /// The number of random seeks.
-/*>>SEEKS*/ const MOMENTS: usize = 300;
+const SEEKS: usize = 300;
 
 fn scenarios() -> [(&'static str, Scenario); 2] {
     let mut playground = builtin::scenario("playground").expect("it is built in");
@@ -54,7 +54,7 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     let mut rng = Rng::stream(1, "moments");
     let mut sum = 0.0;
     let mut longest = 0.0;
-    for _ in 0..MOMENTS {
+    for _ in 0..SEEKS {
         let to = Time(rng.below(HOUR));
         let began = clock();
         session.seek(to);
@@ -69,10 +69,10 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
     let branch_ms = clock() - began;
     session.seek(Time(HOUR));
-    Measured { events, simulating_ms, mean_ms: sum / MOMENTS as f64, longest_ms: longest, branch_ms, mb: memory() }
+    Measured { events, simulating_ms, mean_ms: sum / SEEKS as f64, longest_ms: longest, branch_ms, mb: memory() }
 }
 
-/*>>describe*/ fn tell(name: &str, measured: &Measured) -> String {
+fn describe(name: &str, measured: &Measured) -> String {
     let Measured { events, simulating_ms, mean_ms, longest_ms, branch_ms, mb } = measured;
     format!(
         "{name}: {events} events in {:.1} s; going anywhere takes {mean_ms:.1} ms, {longest_ms:.1} ms at most; a branch {branch_ms:.1} ms; {mb:.0} MB with two branches",
@@ -105,7 +105,7 @@ fn main() {
     }
     for (name, scenario) in scenarios() {
         let measured = measure(scenario, clock, memory);
-        println!("hour/{}", tell(name, &measured));
+        println!("hour/{}", describe(name, &measured));
         check(&measured);
     }
 }
@@ -122,7 +122,7 @@ mod browser {
             // WebAssembly memory never shrinks, so the second run includes what the first one allocated.
             let memory = || core::arch::wasm32::memory_size(0) as f64 / 16.0;
             let measured = super::measure(scenario, js_sys::Date::now, memory);
-            console_log!("hour/{}", super::tell(name, &measured));
+            console_log!("hour/{}", super::describe(name, &measured));
             super::check(&measured);
         }
     }

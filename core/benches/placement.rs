@@ -22,13 +22,13 @@ const PODS: usize = 10_000;
 const UNTAINTED_SCORE: i64 = 300;
 
 /// CPU in millicores and memory in bytes.
-/*>>CpuAndMemory*/ type Pair = [i64; 2];
+type CpuAndMemory = [i64; 2];
 
-fn sizes(node: u32) -> Pair {
+fn sizes(node: u32) -> CpuAndMemory {
     [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]][node as usize * 7 % 4]
 }
 
-fn request(kind: usize) -> Pair {
+fn request(kind: usize) -> CpuAndMemory {
     let kind = kind as i64;
     [100 + 170 * kind, (256 + 301 * kind) << 20]
 }
@@ -39,13 +39,13 @@ fn kind(pod: usize) -> usize {
 
 /// The capacity and usage of one resource on a node.
 #[derive(Clone, Copy)]
-/*>>ResourceUsage*/ struct Share {
+struct ResourceUsage {
     allocatable: i64,
     taken: i64,
 }
 
 /// Places all pods by scanning all nodes. Returns each pod's node.
-/*>>plain_scan*/ fn plain(nodes: &mut [[Share; 2]]) -> Vec<u32> {
+fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
     let place_pod = |pod| {
         let requested = request(kind(pod));
         let mut best = -1;
@@ -56,7 +56,8 @@ fn kind(pod: usize) -> usize {
                 continue;
             }
             let taken = |resource: usize| usages[resource].taken + requested[resource];
-            let least_allocated = |resource: usize| (usages[resource].allocatable - taken(resource)) * 100 / usages[resource].allocatable;
+            let least_allocated =
+                |resource: usize| (usages[resource].allocatable - taken(resource)) * 100 / usages[resource].allocatable;
             let fraction = |resource: usize| (taken(resource) as f64 / usages[resource].allocatable as f64).min(1.0);
             let deviation = ((fraction(0) - fraction(1)) / 2.0).abs();
             let balanced = ((1.0 - deviation) * 100.0) as i64;
@@ -73,14 +74,14 @@ fn kind(pod: usize) -> usize {
     (0..PODS).map(place_pod).collect()
 }
 
-fn rows() -> Vec<[Share; 2]> {
-    (0..NODES).map(|node| sizes(node).map(|allocatable| Share { allocatable, taken: 0 })).collect()
+fn rows() -> Vec<[ResourceUsage; 2]> {
+    (0..NODES).map(|node| sizes(node).map(|allocatable| ResourceUsage { allocatable, taken: 0 })).collect()
 }
 
 fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) {
     let profile = Profile { search, remembered, ..Profile::default() };
     let mut scheduler = Scheduler::new(profile).expect("the profile is sound");
-    let quantities = |[cpu, memory]: Pair| [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into();
+    let quantities = |[cpu, memory]: CpuAndMemory| [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into();
     for node in 0..NODES {
         let allocatable = quantities(sizes(node));
         let node = Node { name: format!("node-{node}"), allocatable, ..Node::default() };
@@ -96,7 +97,7 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
 }
 
 /// Places `pods` pods with `scheduler`. Returns each pod's node.
-/*>>place_pods*/ fn place(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
+fn place_pods(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
     let place_pod = |pod| {
         let template = templates[kind(pod) % templates.len()];
         let NodeId(node) = scheduler.schedule(template).node.expect("there is room for all");
@@ -109,9 +110,9 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
 fn placement(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("10,000 pods on 10,000 nodes");
     group.sample_size(10);
-    let expected = plain(&mut rows());
+    let expected = plain_scan(&mut rows());
     group.bench_function("plain scan", |bencher| {
-        bencher.iter_batched_ref(rows, |rows| black_box(plain(rows)), BatchSize::LargeInput);
+        bencher.iter_batched_ref(rows, |rows| black_box(plain_scan(rows)), BatchSize::LargeInput);
     });
     for (name, search, remembered) in [
         ("scheduler, every node", Search::Scan, 1_000),
@@ -120,9 +121,9 @@ fn placement(criterion: &mut Criterion) {
         ("scheduler, tournament, forgetful", Search::Index, 0),
     ] {
         let (initial, templates) = scheduler(search, remembered);
-        assert_eq!(place(&mut initial.clone(), &templates, PODS), expected, "the decisions are the same");
+        assert_eq!(place_pods(&mut initial.clone(), &templates, PODS), expected, "the decisions are the same");
         group.bench_function(name, |bencher| {
-            let run = |scheduler: &mut Scheduler| black_box(place(scheduler, &templates, PODS));
+            let run = |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, PODS));
             bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }
@@ -130,7 +131,7 @@ fn placement(criterion: &mut Criterion) {
 }
 
 /// Builds nodes in three zones, some with fast disks and some with a `PreferNoSchedule` taint, and pods that select among them.
-/*>>with_selective_pods*/ fn choosy(search: Search) -> (Scheduler, Vec<TemplateId>) {
+fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
     let (mut scheduler, _) = scheduler(search, 1_000);
     let zone = |number: u32| ("zone".to_owned(), format!("zone-{number}"));
     for id in 0..NODES {
@@ -159,7 +160,7 @@ fn placement(criterion: &mut Criterion) {
 }
 
 /// Builds 1,000 nodes in ten zones, and three kinds of pods that spread over the zones with at most one of a kind per node.
-/*>>with_anti_affinity*/ fn apart() -> (Scheduler, Vec<TemplateId>) {
+fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
     let mut scheduler = Scheduler::default();
     for id in 0..1_000 {
         let name = format!("node-{id}");
@@ -182,17 +183,17 @@ fn placement(criterion: &mut Criterion) {
 fn choices(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("choices");
     group.sample_size(10);
-    let by_scan = choosy(Search::Scan);
-    let by_index = choosy(Search::Index);
-    let expected = place(&mut by_scan.0.clone(), &by_scan.1, 1_000);
-    assert_eq!(place(&mut by_index.0.clone(), &by_index.1, 1_000), expected, "the decisions are the same");
+    let by_scan = with_selective_pods(Search::Scan);
+    let by_index = with_selective_pods(Search::Index);
+    let expected = place_pods(&mut by_scan.0.clone(), &by_scan.1, 1_000);
+    assert_eq!(place_pods(&mut by_index.0.clone(), &by_index.1, 1_000), expected, "the decisions are the same");
     for (name, pods, (initial, templates)) in [
         ("1,000 choosy pods, every node", 1_000, by_scan),
         ("1,000 choosy pods, tournament", 1_000, by_index),
-        ("300 pods apart", 300, apart()),
+        ("300 pods apart", 300, with_anti_affinity()),
     ] {
         group.bench_function(name, |bencher| {
-            let run = |scheduler: &mut Scheduler| black_box(place(scheduler, &templates, pods));
+            let run = |scheduler: &mut Scheduler| black_box(place_pods(scheduler, &templates, pods));
             bencher.iter_batched_ref(|| initial.clone(), run, BatchSize::LargeInput);
         });
     }

@@ -137,10 +137,11 @@ fn command() -> clap::Command {
 pub fn main() -> ExitCode {
     // Parsing `--script` compiles the script, so the script engine must be installed first.
     switchyard::script::install();
-    let matches = command().try_get_matches().unwrap_or_else(|error| end_early(&error));
-    let Cli { command, max_memory } = Cli::from_arg_matches(&matches).unwrap_or_else(|error| end_early(&error));
+    let matches = command().try_get_matches().unwrap_or_else(|error| exit_with_clap_error(&error));
+    let Cli { command, max_memory } =
+        Cli::from_arg_matches(&matches).unwrap_or_else(|error| exit_with_clap_error(&error));
     memory::set_limit(max_memory);
-    if command.has_own_bounds() && max_memory == memory::DEFAULT {
+    if command.has_separate_memory_bound() && max_memory == memory::DEFAULT {
         memory::allow_extra_bytes(u64::MAX);
     }
     output::guard::declare_outputs(&matches);
@@ -182,7 +183,7 @@ fn execute(command: Command) -> Result<ExitCode> {
 }
 
 /// Exits the process for `--help`, `--version` and usage errors. A usage error of `switchyard test` gets a different exit code, because clap's code 2 means an unknown verdict there.
-/*>>exit_with_clap_error*/ fn end_early(error: &clap::Error) -> ! {
+fn exit_with_clap_error(error: &clap::Error) -> ! {
     #[cfg(unix)]
     if error.use_stderr() {
         let matches = Cli::command().ignore_errors(true).try_get_matches();
@@ -203,7 +204,7 @@ fn exit_with_usage(name: &str, kind: ErrorKind, message: &str) -> ! {
 
 impl Command {
     /// Returns whether the command's memory use is already determined by `--states`, `--effort` or the size of a database.
-    /*>>has_separate_memory_bound*/ fn has_own_bounds(&self) -> bool {
+    fn has_separate_memory_bound(&self) -> bool {
         matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
     }
 }

@@ -13,65 +13,65 @@ use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
 /// An allocator that tracks the current and peak number of allocated bytes. The counters are global, so tests run one at a time under `TEST_LOCK`.
-/*>>CountingAllocator*/ struct Counting;
+struct CountingAllocator;
 
-/*>>TEST_LOCK*/ static TURN: Mutex<()> = Mutex::new(());
+static TEST_LOCK: Mutex<()> = Mutex::new(());
 
-/*>>CURRENT_BYTES*/ static NOW: AtomicUsize = AtomicUsize::new(0);
-/*>>PEAK_BYTES*/ static MOST: AtomicUsize = AtomicUsize::new(0);
+static CURRENT_BYTES: AtomicUsize = AtomicUsize::new(0);
+static PEAK_BYTES: AtomicUsize = AtomicUsize::new(0);
 
 // SAFETY: the system's allocator does all the work.
-unsafe impl GlobalAlloc for Counting {
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        MOST.fetch_max(NOW.fetch_add(layout.size(), Relaxed) + layout.size(), Relaxed);
+        PEAK_BYTES.fetch_max(CURRENT_BYTES.fetch_add(layout.size(), Relaxed) + layout.size(), Relaxed);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        NOW.fetch_sub(layout.size(), Relaxed);
+        CURRENT_BYTES.fetch_sub(layout.size(), Relaxed);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
         unsafe { System.dealloc(pointer, layout) }
     }
 }
 
 #[global_allocator]
-static COUNTING: Counting = Counting;
+static COUNTING: CountingAllocator = CountingAllocator;
 
 /// A reader that generates its lines on demand.
-/*>>GeneratedFile*/ struct Made<F> {
+struct GeneratedFile<F> {
     line: F,
     next: usize,
     lines: usize,
-    /*>>buffer*/ left: Vec<u8>,
+    buffer: Vec<u8>,
 }
 
-impl<F: Fn(usize) -> String> Read for Made<F> {
+impl<F: Fn(usize) -> String> Read for GeneratedFile<F> {
     fn read(&mut self, out: &mut [u8]) -> std::io::Result<usize> {
-        while self.left.len() < out.len() && self.next < self.lines {
-            self.left.extend((self.line)(self.next).into_bytes());
+        while self.buffer.len() < out.len() && self.next < self.lines {
+            self.buffer.extend((self.line)(self.next).into_bytes());
             self.next += 1;
         }
-        let count = self.left.len().min(out.len());
-        out[..count].copy_from_slice(&self.left[..count]);
-        self.left.drain(..count);
+        let count = self.buffer.len().min(out.len());
+        out[..count].copy_from_slice(&self.buffer[..count]);
+        self.buffer.drain(..count);
         Ok(count)
     }
 }
 
 /// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per task.
 fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
-    let _guard = TURN.lock().unwrap_or_else(PoisonError::into_inner);
-    let before = NOW.load(Relaxed);
-    MOST.store(before, Relaxed);
-    let incoming =
-        Incoming::new(BufReader::new(Made { line, next: 0, lines, left: Vec::new() })).expect("a log begins");
+    let _guard = TEST_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
+    let before = CURRENT_BYTES.load(Relaxed);
+    PEAK_BYTES.store(before, Relaxed);
+    let incoming = Incoming::new(BufReader::new(GeneratedFile { line, next: 0, lines, buffer: Vec::new() }))
+        .expect("a log begins");
     let format = incoming.log(None, name).expect("it is a log");
     let scenario = import::open_log(format, name, incoming).expect("the log is whole").scenario;
     let mut world = World::new(&scenario).expect("the log makes a scenario");
     world.run(Time::NEVER, &mut Fingerprint::default());
     assert_eq!(world.tally().completed as usize, lines - 1);
-    (MOST.load(Relaxed) - before) / lines
+    (PEAK_BYTES.load(Relaxed) - before) / lines
 }
 
 /// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory per task.

@@ -1,6 +1,6 @@
 //! Accessibility checks of the playground with axe-core: in both themes and languages, with each panel and dialog open.
 
-use crate::harness::{Page, few, visit};
+use crate::harness::{Page, sample_evenly, visit};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
@@ -13,16 +13,16 @@ const SCENARIOS: [&str; 4] = ["playground", "start-order", "graph-heft", "kube-f
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_in_light_and_english() -> Result<()> {
-    nothing_is_found("axe_in_light", "light", false).await
+    check_playground("axe_in_light", "light", false).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_in_dark_and_chinese() -> Result<()> {
-    nothing_is_found("axe_in_dark", "dark", true).await
+    check_playground("axe_in_dark", "dark", true).await
 }
 
-/*>>check_playground*/ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> {
+async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit(name, async |page| {
         let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
@@ -31,44 +31,49 @@ async fn axe_finds_nothing_in_dark_and_chinese() -> Result<()> {
         if chinese {
             page.click("language").await?;
         }
-        for scenario in few(1, SCENARIOS) {
+        for scenario in sample_evenly(1, SCENARIOS) {
             page.choose("scenario", scenario).await?;
             until_something_runs(page).await?;
             page.play(false).await?;
-            let tabs: Vec<String> = page.ask(TABS, Vec::new()).await?;
+            let tabs: Vec<String> = page.evaluate(TABS, Vec::new()).await?;
             ensure!(tabs.len() > 3, "{scenario} has the panels {tabs:?}");
-            for tab in few(3, tabs) {
+            for tab in sample_evenly(3, tabs) {
                 page.click(&tab).await?;
-                look(page, &axe, &format!("{scenario}, {tab}")).await?;
+                check_accessibility(page, &axe, &format!("{scenario}, {tab}")).await?;
             }
             for subject in ["worker-", "control-n"] {
-                let clicked = page.ask::<bool>(CLICK, vec![json!(subject)]).await?;
+                let clicked = page.evaluate::<bool>(CLICK, vec![json!(subject)]).await?;
                 if clicked {
-                    look(page, &axe, &format!("{scenario}, {subject}")).await?;
+                    check_accessibility(page, &axe, &format!("{scenario}, {subject}")).await?;
                     page.press(&[Key::Escape]).await?;
                 }
             }
         }
-        for key in few(2, ["e", "?", "p", "b", "w", "j", "q"]) {
+        for key in sample_evenly(2, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
-            page.until("a sheet", async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
-            look(page, &axe, &format!("the sheet of {key}")).await?;
+            page.wait_for("a sheet", async || {
+                Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
+            })
+            .await?;
+            check_accessibility(page, &axe, &format!("the sheet of {key}")).await?;
             page.press(&[Key::Escape]).await?;
-            page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(())))
-                .await?;
+            page.wait_for("no sheet", async || {
+                Ok((!page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?).then_some(()))
+            })
+            .await?;
         }
         page.choose("scenario", SCENARIOS[0]).await?;
         page.click("open-race").await?;
-        for tab in few(1, ["race-lanes", "race-sweep"]) {
+        for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
-            look(page, &axe, tab).await?;
+            check_accessibility(page, &axe, tab).await?;
         }
         page.choose("scenario", "protocols-slow-clock").await?;
         page.find("protocol-1").await?;
         page.play(false).await?;
-        for step in few(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {
+        for step in sample_evenly(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {
             page.find(step).await?;
-            look(page, &axe, &format!("before {step}")).await?;
+            check_accessibility(page, &axe, &format!("before {step}")).await?;
             page.click(step).await?;
         }
         Ok(())
@@ -85,15 +90,15 @@ pub fn axe() -> Result<Option<String>> {
 /// Waits until a worker is busy, so that there are cards, bars and lines to check.
 async fn until_something_runs(page: &Page) -> Result<()> {
     let script = "return document.querySelector('.run, .crate, .pod') !== null";
-    page.until("work on a card", async || Ok(page.ask::<bool>(script, Vec::new()).await?.then_some(()))).await
+    page.wait_for("work on a card", async || Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))).await
 }
 
 /// Runs axe-core on the current page and fails if it reports a violation.
-/*>>check_accessibility*/ pub async fn look(page: &Page, axe: &str, description: &str) -> Result<()> {
-    if !page.ask::<bool>("return window.axe !== undefined", Vec::new()).await? {
+pub async fn check_accessibility(page: &Page, axe: &str, description: &str) -> Result<()> {
+    if !page.evaluate::<bool>("return window.axe !== undefined", Vec::new()).await? {
         page.client.execute(axe, Vec::new()).await?;
     }
-    let violations = page.client.execute_async(RUN, Vec::new()).await?;
+    let violations = page.client.execute_async(RUN_AXE, Vec::new()).await?;
     let violations: Vec<String> = serde_json::from_value(violations)?;
     ensure!(violations.is_empty(), "{description}:\n{}", violations.join("\n"));
     Ok(())
@@ -101,14 +106,14 @@ async fn until_something_runs(page: &Page) -> Result<()> {
 
 const TABS: &str = r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
-/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 const CLICK: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);
 one?.click();
 return one !== null;"#;
 
-/*>>RUN_AXE*/ const RUN: &str = r#"
+const RUN_AXE: &str = r#"
 const done = arguments[arguments.length - 1];
 axe.run(document, { resultTypes: ["violations"] }).then(
   ({ violations }) => done(violations.flatMap(({ id, nodes }) =>

@@ -8,19 +8,19 @@ use anyhow::Result;
 #[ignore = "with --all"]
 async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
     visit("jobs_show_their_stages", async |page| {
-        page.as_a_newcomer_to_the_cluster().await?;
+        page.simulate_first_visit_with_cluster_view().await?;
         open_at(page, "mapreduce", 210).await?;
-        page.says("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"]).await?;
+        page.expect_text("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"]).await?;
         open_at(page, "team-queues", 90).await?;
-        page.says("batch-queue", &["production", "50 %, guaranteed 50 %"]).await?;
-        page.says("batch-preempted", &["12"]).await?;
+        page.expect_text("batch-queue", &["production", "50 %, guaranteed 50 %"]).await?;
+        page.expect_text("batch-preempted", &["12"]).await?;
         is_accessible(page, "the jobs").await?;
         open_at(page, "gang-deadlock", 110).await?;
-        page.says("batch-job", &["holds slots for 4"]).await?;
-        page.says("narration", &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"]).await?;
+        page.expect_text("batch-job", &["holds slots for 4"]).await?;
+        page.expect_text("narration", &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"]).await?;
         page.type_text("v").await?;
-        page.says("lane-1-name", &["gangs: backfill"]).await?;
-        page.says("race-verdict", &["B", "Most jobs done: 3, against 1"]).await?;
+        page.expect_text("lane-1-name", &["gangs: backfill"]).await?;
+        page.expect_text("race-verdict", &["B", "Most jobs done: 3, against 1"]).await?;
         Ok(())
     })
     .await

@@ -21,31 +21,31 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let start = page.link().await?.at;
         page.press_with_shift(Key::Right).await?;
         let later =
-            page.until("a later moment", async || Ok(Some(page.link().await?.at).filter(|at| *at > start))).await?;
+            page.wait_for("a later moment", async || Ok(Some(page.link().await?.at).filter(|at| *at > start))).await?;
         page.press_with_shift(Key::Left).await?;
-        page.until("the moment before", async || Ok((page.link().await?.at == start).then_some(()))).await?;
+        page.wait_for("the moment before", async || Ok((page.link().await?.at == start).then_some(()))).await?;
         page.click("worker-w1").await?;
         page.click("crash").await?;
-        page.says("branches", &["First run", "Branch 2"]).await?;
-        page.says("twig-0", &["First run"]).await?;
+        page.expect_text("branches", &["First run", "Branch 2"]).await?;
+        page.expect_text("twig-0", &["First run"]).await?;
         page.press(&[Key::Escape]).await?;
         page.press_with_shift(Key::Right).await?;
-        let end =
-            page.until("the same later moment", async || Ok(Some(page.link().await?).filter(|link| link.at > later)));
+        let end = page
+            .wait_for("the same later moment", async || Ok(Some(page.link().await?).filter(|link| link.at > later)));
         let link = end.await?;
 
         // The page must agree with a native session on the input and on the first event that differs.
         page.type_text("m").await?;
-        let page_text = page.says("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
-        let mut session = Session::new(link.scenario.clone()).map_err(told)?;
+        let page_text = page.expect_text("parting", &["crash w1", "Branch 2", "w1 crashes"]).await?;
+        let mut session = Session::new(link.scenario.clone()).map_err(to_anyhow)?;
         let crashed = BranchId(1);
         session.seek(later);
         session.seek(start);
-        session.act(Input::Crash("w1".to_owned())).map_err(|rejected| told(rejected.0))?;
+        session.act(Input::Crash("w1".to_owned())).map_err(|rejected| to_anyhow(rejected.0))?;
         session.seek(link.at);
         session.compare(Some(BranchId(0)));
         ensure!(session.branch() == crashed);
-        let divergence = session.parting().context("both are known beyond the crash")?.clone();
+        let divergence = session.branch_point().context("both are known beyond the crash")?.clone();
         let [left, right] = divergence.events.map(|event| event.context("both branches go on"));
         let left = left?;
         let right = right?;
@@ -53,27 +53,27 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let marked: Option<String> = attribute(page, "parting", "seq").await?;
         ensure!(marked == Some(left.seq.0.to_string()), "the page says {page_text:?}, the core {}", left.seq);
         // The divergence is marked on both timelines and above them.
-        let marks: u32 = page.ask("return document.querySelectorAll('.parted-line').length", vec![]).await?;
+        let marks: u32 = page.evaluate("return document.querySelectorAll('.parted-line').length", vec![]).await?;
         ensure!(marks == 3, "{marks} marks");
         let at: Option<String> = attribute(page, "parted-line", "at").await?;
         ensure!(at == Some(divergence.at.0.to_string()));
 
         // Both cluster views are drawn with their connecting lines and show the same time, also after seeking.
-        let stages: [Stage; 2] = page.ask(STAGES, vec![]).await?;
+        let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8), "{stages:?}");
-        ensure!(stages.iter().all(|stage| stage.rails > 40 && stage.width > 400.0), "{stages:?}");
+        ensure!(stages.iter().all(|stage| stage.rail_path_len > 40 && stage.width > 400.0), "{stages:?}");
         ensure!(stages[0].down == ["w1", "w7"] && stages[1].down == ["w7"], "{stages:?}");
         page.press_with_shift(Key::Left).await?;
-        page.until("both stages to go back", async || {
-            let [left, right]: [Stage; 2] = page.ask(STAGES, vec![]).await?;
+        page.wait_for("both stages to go back", async || {
+            let [left, right]: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
             Ok((left.now == right.now && left.now != now && left.now == page.link().await?.at.0.to_string())
                 .then_some(()))
         })
         .await?;
         page.press_with_shift(Key::Right).await?;
-        page.until("both stages to come again", async || {
-            let stages: [Stage; 2] = page.ask(STAGES, vec![]).await?;
+        page.wait_for("both stages to come again", async || {
+            let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
             Ok(stages.iter().all(|stage| stage.now == now).then_some(()))
         })
         .await?;
@@ -87,7 +87,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 
         // Swap the two sides, then leave the comparison.
         page.click("swap").await?;
-        page.says("column-a", &["First run"]).await?;
+        page.expect_text("column-a", &["First run"]).await?;
         page.press(&[Key::Escape]).await?;
         page.find("gateway").await?;
         Ok(())
@@ -105,48 +105,53 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         page.click("worker-w1").await?;
         page.click("crash").await?;
         let crashed = page
-            .until("the crash", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)))
+            .wait_for("the crash", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)))
             .await?;
-        control(page, &['z']).await?;
-        let undone = page
-            .until("the crash undone", async || Ok(Some(page.link().await?).filter(|link| link.inputs().is_empty())));
+        press_with_control(page, &['z']).await?;
+        let undone = page.wait_for("the crash undone", async || {
+            Ok(Some(page.link().await?).filter(|link| link.inputs().is_empty()))
+        });
         let undone = undone.await?;
         ensure!((undone.at, undone.fingerprint) == (before.at, before.fingerprint), "undone leads back");
-        page.says("note", &["Undone: crash w1"]).await?;
-        control(page, &[char::from(Key::Shift), 'z']).await?;
+        page.expect_text("note", &["Undone: crash w1"]).await?;
+        press_with_control(page, &[char::from(Key::Shift), 'z']).await?;
         let redone = page
-            .until("the crash again", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)));
+            .wait_for("the crash again", async || Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1)));
         let redone = redone.await?;
         ensure!((redone.at, redone.fingerprint) == (crashed.at, crashed.fingerprint), "done again is the same");
 
         // Undoing a change of scenario restores the previous scenario with its inputs.
         page.choose("scenario", "stale-leader").await?;
         page.play(false).await?;
-        page.until("the other scenario", async || Ok((page.link().await?.scenario != redone.scenario).then_some(())))
-            .await?;
+        page.wait_for(
+            "the other scenario",
+            async || Ok((page.link().await?.scenario != redone.scenario).then_some(())),
+        )
+        .await?;
         page.click("undo").await?;
-        let restored = page.until("the scenario back", async || {
+        let restored = page.wait_for("the scenario back", async || {
             Ok(Some(page.link().await?).filter(|link| link.scenario == redone.scenario && link.inputs().len() == 1))
         });
         let restored = restored.await?;
         ensure!((restored.at, restored.fingerprint) == (redone.at, redone.fingerprint), "with what was done");
         // Undo also restores a deleted branch with its name.
         page.type_text("o").await?;
-        page.says("branches", &["First run", "Branch 2"]).await?;
+        page.expect_text("branches", &["First run", "Branch 2"]).await?;
         page.click("open-branches").await?;
         page.fill("name-1", "what if").await?;
         page.press(&[Key::Tab]).await?;
-        page.says("branches", &["what if"]).await?;
+        page.expect_text("branches", &["what if"]).await?;
         page.click("delete-1").await?;
-        page.until("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
+        page.wait_for("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
         page.press(&[Key::Escape]).await?;
-        page.until("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(()))).await?;
+        page.wait_for("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(())))
+            .await?;
         page.click("undo").await?;
-        page.says("branches", &["First run", "what if"]).await?;
+        page.expect_text("branches", &["First run", "what if"]).await?;
         // The timer that hides the notification must not close the menu.
         page.click("menu").await?;
         let gone = async || Ok(page.text("note").await?.unwrap_or_default().is_empty().then_some(()));
-        page.until("the note to go", gone).await?;
+        page.wait_for("the note to go", gone).await?;
         ensure!(page.text("menu-sheet").await?.is_some(), "the menu closed by itself");
         Ok(())
     })
@@ -162,19 +167,19 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         page.type_text("b").await?;
         page.fill("stop-sentence", "task T7 finishd").await?;
         page.click("stop-add").await?;
-        page.says("stop-mistake", &["character 9", "did you mean", "finished"]).await?;
+        page.expect_text("stop-mistake", &["character 9", "did you mean", "finished"]).await?;
         page.fill("stop-sentence", "task T7 finished").await?;
         page.click("stop-add").await?;
-        page.says("stop-0", &["task T7 finished"]).await?;
+        page.expect_text("stop-0", &["task T7 finished"]).await?;
         page.press(&[Key::Escape]).await?;
         page.set_speed("+", "20×").await?;
         page.play(true).await?;
-        page.until("the stop", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
-        page.says("note", &["task T7 finished", "T7"]).await?;
+        page.wait_for("the stop", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.expect_text("note", &["task T7 finished", "T7"]).await?;
         let link = page.link().await?;
 
         // The page pauses right after the completion is recorded, in the same state as a native session.
-        let mut session = Session::new(link.scenario.clone()).map_err(told)?;
+        let mut session = Session::new(link.scenario.clone()).map_err(to_anyhow)?;
         session.seek(Time(link.at.0 + 1));
         let done = |kind: &EventKind| matches!(kind, EventKind::TaskCompleted { task, .. } if task.0 == 6);
         let event = session.trace().iter().find(|event| done(&event.kind)).cloned().context("T7 is done by then")?;
@@ -184,22 +189,22 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         // Jump forward to the next leader change, then back to the previous completion.
         page.click("open-stops").await?;
         page.click("jump-forward-leader-change").await?;
-        let next = page.until("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at))).await?;
+        let next = page.wait_for("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at))).await?;
         page.click("jump-back-completion").await?;
-        page.until("a jump back", async || Ok(Some(page.link().await?.at).filter(|at| *at < next))).await?;
+        page.wait_for("a jump back", async || Ok(Some(page.link().await?.at).filter(|at| *at < next))).await?;
         Ok(())
     })
     .await
 }
 
-/*>>to_anyhow*/ fn told(problem: impl std::fmt::Display) -> anyhow::Error {
+fn to_anyhow(problem: impl std::fmt::Display) -> anyhow::Error {
     anyhow::anyhow!("{problem}")
 }
 
 /// Returns the `data-{name}` attribute of the element with the test ID `id`.
 async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: &str) -> Result<T> {
     let script = "return document.querySelector(`[data-testid=\"${arguments[0]}\"]`)?.dataset[arguments[1]] ?? null";
-    page.ask(script, vec![json!(id), json!(name)]).await
+    page.evaluate(script, vec![json!(id), json!(name)]).await
 }
 
 /// Measurements of one rendered cluster view.
@@ -210,7 +215,8 @@ struct Stage {
     workers: usize,
     down: Vec<String>,
     /// Length of the SVG path data of the connecting lines.
-    /*>>rail_path_len*/ rails: usize,
+    #[serde(rename = "rails")]
+    rail_path_len: usize,
     width: f64,
 }
 
@@ -231,11 +237,11 @@ async fn differing(page: &Page) -> Result<Vec<bool>> {
             const marked = getComputedStyle(name.closest('.card'), '::after').content.includes('≠');
             return marked && name.getAttribute('aria-label').endsWith('differs');
         });";
-    page.ask(script, vec![]).await
+    page.evaluate(script, vec![]).await
 }
 
 /// Presses keys while control is held.
-/*>>press_with_control*/ async fn control(page: &Page, keys: &[char]) -> Result<()> {
+async fn press_with_control(page: &Page, keys: &[char]) -> Result<()> {
     let modifier = char::from(Key::Control);
     let down = |actions: KeyActions, value: &char| actions.then(KeyAction::Down { value: *value });
     let up = |actions: KeyActions, value: &char| actions.then(KeyAction::Up { value: *value });

@@ -5,7 +5,7 @@ use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, Poi
 use fantoccini::key::Key;
 use std::time::Duration;
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit};
 
 async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
@@ -13,9 +13,9 @@ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
     page.press(&[Key::Enter]).await
 }
 
-/*>>wait_for_search*/ async fn search_ends(page: &Page) -> Result<()> {
+async fn wait_for_search(page: &Page) -> Result<()> {
     page.find("build-use").await?;
-    page.holds("the search ends", "!document.querySelector('[data-testid=build-progress]')").await
+    page.wait_for_js("the search ends", "!document.querySelector('[data-testid=build-progress]')").await
 }
 
 #[tokio::test]
@@ -25,24 +25,24 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
         let add_server = "nodes.0.count-more";
         page.click_all(&["new", "template-server", add_server, add_server, "build-slow", "build-clients"]).await?;
         enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
-        page.says("build-tiers", &["10 /s", "server3"]).await?;
-        page.says("build-headline", &["server1 is the bottleneck"]).await?;
+        page.expect_text("build-tiers", &["10 /s", "server3"]).await?;
+        page.expect_text("build-headline", &["server1 is the bottleneck"]).await?;
 
         enter(page, "goal-max", "900 ms").await?;
-        page.says("build-verdict", &["Not met"]).await?;
+        page.expect_text("build-verdict", &["Not met"]).await?;
         page.click("build-find").await?;
-        search_ends(page).await?;
-        let answer = page.says("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"]).await?;
+        wait_for_search(page).await?;
+        let answer = page.expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"]).await?;
         if let Some(axe) = axe()? {
-            look(page, &axe, "the builder").await?;
+            check_accessibility(page, &axe, "the builder").await?;
         }
         page.click("share").await?;
         let second_page = page.another().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
-        search_ends(&second_page).await?;
-        ensure!(second_page.says("build-answer", &["The fewest"]).await? == answer);
+        wait_for_search(&second_page).await?;
+        ensure!(second_page.expect_text("build-answer", &["The fewest"]).await? == answer);
         second_page.click("build-use").await?;
-        second_page.says("build-verdict", &["Met"]).await.map(drop)
+        second_page.expect_text("build-verdict", &["Met"]).await.map(drop)
     })
     .await
 }
@@ -55,16 +55,17 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         enter(page, "tier-name", "store").await?;
         page.find("tier-store").await?;
         page.choose("add-call", "server").await?;
-        page.says("banner", &["was not made", "cycle"]).await?;
+        page.expect_text("banner", &["was not made", "cycle"]).await?;
         page.click("dismiss").await?;
 
         let expect_bar_label = async |expected: &str| {
-            let condition = format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{expected}')");
-            page.holds(expected, &condition).await
+            let condition =
+                format!("document.querySelector('[data-testid=fault-bar]').ariaLabel.includes('{expected}')");
+            page.wait_for_js(expected, &condition).await
         };
         expect_bar_label("0:15").await?;
         let is_visible = "getComputedStyle(document.querySelector('[data-testid=fault-bar]')).overflow === 'visible'";
-        page.holds("the name beside the bar to be seen", is_visible).await?;
+        page.wait_for_js("the name beside the bar to be seen", is_visible).await?;
         let duration = Some(Duration::ZERO);
         let width = page.find("scrubber").await?.rectangle().await?.2;
         let drag = MouseActions::new("mouse".to_owned())
@@ -81,14 +82,17 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
         expect_bar_label("0:15").await?;
 
         page.click_all(&["tier-server", "build-crash"]).await?;
-        page.size(390, 664).await?;
+        page.set_viewport(390, 664).await?;
         let is_short = "/^server1?$/.test(document.querySelector('[data-testid=fault-bar]').textContent)";
-        page.holds("a bar with little room to name only its node", is_short).await?;
-        page.size(1440, 900).await?;
+        page.wait_for_js("a bar with little room to name only its node", is_short).await?;
+        page.set_viewport(1440, 900).await?;
 
         page.click("build-yaml").await?;
-        page.holds("the text", "document.querySelector('[data-testid=editor-text]')?.value.includes('calls: store')")
-            .await
+        page.wait_for_js(
+            "the text",
+            "document.querySelector('[data-testid=editor-text]')?.value.includes('calls: store')",
+        )
+        .await
     })
     .await
 }

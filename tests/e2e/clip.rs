@@ -5,11 +5,11 @@ use serde::Deserialize;
 use serde_json::json;
 use switchyard::clock::Time;
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit};
 
 /// Script that intercepts a download and stores the file in `window.kept`.
-/*>>CAPTURE_DOWNLOAD*/ pub const KEEP: &str = "
+pub const CAPTURE_DOWNLOAD: &str = "
     const make = URL.createObjectURL.bind(URL);
     let last;
     URL.createObjectURL = (blob) => make(last = blob);
@@ -17,7 +17,7 @@ use crate::harness::{Page, visit};
 
 /// Properties of a clip as decoded by the browser.
 #[derive(Debug, Deserialize)]
-/*>>DecodedClip*/ struct Played {
+struct DecodedClip {
     name: String,
     bytes: u32,
     width: u32,
@@ -31,17 +31,17 @@ async fn open(page: &Page, seconds: u32) -> Result<()> {
     page.chromium("Page.setBypassCSP", json!({ "enabled": true })).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
     page.chromium("Page.setBypassCSP", json!({ "enabled": false })).await?;
-    page.ask::<()>(KEEP, vec![]).await?;
+    page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
     page.type_text("w").await?;
     page.choose("clip-length", &seconds.to_string()).await
 }
 
-/*>>save_and_play*/ async fn plays(page: &Page, extension: &str, seconds: u32) -> Result<()> {
+async fn save_and_play(page: &Page, extension: &str, seconds: u32) -> Result<()> {
     page.click(&format!("save-{extension}")).await?;
     let is_saved = "return window.kept?.name.endsWith(arguments[0]) || null";
-    page.until("the clip", async || page.ask::<Option<bool>>(is_saved, vec![json!(extension)]).await).await?;
-    let played: Played =
-        page.ask(&format!("{}\nreturn play(window.kept)", include_str!("clip/play.js")), vec![]).await?;
+    page.wait_for("the clip", async || page.evaluate::<Option<bool>>(is_saved, vec![json!(extension)]).await).await?;
+    let played: DecodedClip =
+        page.evaluate(&format!("{}\nreturn play(window.kept)", include_str!("clip/play.js")), vec![]).await?;
     ensure!(played.name.ends_with(&format!("-0-02.000.{extension}")) && played.width == 640, "{played:?}");
     ensure!((played.seconds - f64::from(seconds)).abs() < 0.01 && played.changed > 500, "{played:?}");
     ensure!(played.bytes < 200_000 * seconds, "{played:?}");
@@ -56,16 +56,16 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
         page.click("save-gif").await?;
         page.find("clip-progress").await?;
         page.click("save-gif").await?;
-        page.until("no progress", async || Ok(page.text("clip-progress").await?.is_none().then_some(()))).await?;
-        ensure!(page.ask::<bool>("return !window.kept", vec![]).await?, "a cancelled clip was saved");
+        page.wait_for("no progress", async || Ok(page.text("clip-progress").await?.is_none().then_some(()))).await?;
+        ensure!(page.evaluate::<bool>("return !window.kept", vec![]).await?, "a cancelled clip was saved");
         page.choose("clip-length", "2").await?;
-        plays(page, "webm", 2).await?;
-        plays(page, "gif", 2).await?;
+        save_and_play(page, "webm", 2).await?;
+        save_and_play(page, "gif", 2).await?;
         page.fill("clip-to", "1").await?;
         page.click("save-webm").await?;
-        page.says("clip-problem", &["the end must be after the start"]).await?;
+        page.expect_text("clip-problem", &["the end must be after the start"]).await?;
         let Some(axe) = axe()? else { return Ok(()) };
-        look(page, &axe, "the export sheet").await
+        check_accessibility(page, &axe, "the export sheet").await
     })
     .await
 }
@@ -75,8 +75,8 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
 async fn ten_seconds_at_640_pixels_weigh_under_2_mb_and_play() -> Result<()> {
     visit("clip_of_ten_seconds", async |page| {
         open(page, 10).await?;
-        plays(page, "webm", 10).await?;
-        plays(page, "gif", 10).await
+        save_and_play(page, "webm", 10).await?;
+        save_and_play(page, "gif", 10).await
     })
     .await
 }

@@ -8,7 +8,7 @@ use serde_json::json;
 use switchyard::cluster::from_link;
 
 use crate::{
-    accessibility::{axe, look},
+    accessibility::{axe, check_accessibility},
     files::open_file,
     harness::{Page, scratch, visit},
 };
@@ -32,11 +32,11 @@ const SCROLLS_SIDEWAYS: &str =
     "const view = document.querySelector('.kube'); return view.scrollWidth > view.clientWidth";
 
 /// Waits for an answer that contains `expected`, and checks that it is accessible and needs no horizontal scrolling.
-/*>>expect_answer*/ async fn answers(page: &Page, expected: &str) -> Result<()> {
-    page.says("cluster-answer", &[expected]).await?;
-    ensure!(!page.ask::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{expected}: it scrolls sideways");
+async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
+    page.expect_text("cluster-answer", &[expected]).await?;
+    ensure!(!page.evaluate::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{expected}: it scrolls sideways");
     match axe()? {
-        Some(axe) => look(page, &axe, expected).await,
+        Some(axe) => check_accessibility(page, &axe, expected).await,
         None => Ok(()),
     }
 }
@@ -47,20 +47,20 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
         page.open("").await?;
         page.click("menu").await?;
         page.click("open-cluster").await?;
-        answers(page, "the next replica has to go to zone c").await?;
-        page.says("cluster-remedies", &["Ask for 1.6 cpu instead of 2 cpu", "Uncordon c4"]).await?;
+        expect_answer(page, "the next replica has to go to zone c").await?;
+        page.expect_text("cluster-remedies", &["Ask for 1.6 cpu instead of 2 cpu", "Uncordon c4"]).await?;
         page.click("cluster-why").await?;
         page.press(&[Key::Right]).await?;
-        page.focused("cluster-what-if").await?;
+        page.expect_focus("cluster-what-if").await?;
         page.choose("cluster-nodes", "pool=gpu").await?;
-        answers(page, "2 pods stay pending.").await?;
+        expect_answer(page, "2 pods stay pending.").await?;
 
-        page.size(320, 640).await?;
+        page.set_viewport(320, 640).await?;
         page.click("theme").await?;
         page.click("theme").await?;
         page.click("language").await?;
         page.choose("cluster-nodes", "a1").await?;
-        answers(page, "3 个 Pod 迁移。").await?;
+        expect_answer(page, "3 个 Pod 迁移。").await?;
         page.click("cluster-fits").await?;
         page.choose("cluster-like", "").await?;
         page.fill(
@@ -68,11 +68,11 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
             "kind: Pod\nmetadata: {name: x}\nspec: {containers: [{resources: {requests: {cpu: 5}}}]}",
         )
         .await?;
-        answers(page, "还能放 1 个").await?;
+        expect_answer(page, "还能放 1 个").await?;
         page.click("cluster-repack").await?;
-        answers(page, "12 个节点").await?;
+        expect_answer(page, "12 个节点").await?;
         page.click("cluster-why").await?;
-        answers(page, "必须去可用区 c").await?;
+        expect_answer(page, "必须去可用区 c").await?;
         page.click("cluster-close").await?;
         page.find("worker-w1").await.map(drop)
     })
@@ -84,20 +84,20 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
     visit("dropped_files_stay_here", async |page| {
         page.open("").await?;
-        page.ask::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])]).await?;
-        page.says("cluster-origin", &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"]).await?;
-        page.says("cluster-view", &["acme-<b>", "have at most 2 free (acme-2)"]).await?;
+        page.evaluate::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])]).await?;
+        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"]).await?;
+        page.expect_text("cluster-view", &["acme-<b>", "have at most 2 free (acme-2)"]).await?;
         page.click("share").await?;
         let link = page.find("cluster-link").await?.prop("value").await?.context("a link")?;
-        answers(page, "acme-2").await?;
+        expect_answer(page, "acme-2").await?;
         ensure!(!String::from_utf8(from_link(&link)?.bytes)?.contains("acme"), "a name is in the link");
         ensure!(page.client.current_url().await?.fragment().is_none(), "the address holds something");
 
         page.client.goto("about:blank").await?;
         page.client.goto(&link).await?;
-        page.says("cluster-answer", &["have at most 2 free (node-2)"]).await?;
+        page.expect_text("cluster-answer", &["have at most 2 free (node-2)"]).await?;
         page.client.goto(&link[..link.len() - 20]).await?;
-        page.says("cluster-error", &["the link was cut or changed"]).await.map(drop)
+        page.expect_text("cluster-error", &["the link was cut or changed"]).await.map(drop)
     })
     .await
 }
@@ -108,7 +108,7 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
     visit("a_folder_is_read", async |page| {
         page.open("").await?;
         open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
-        page.says("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"]).await?;
+        page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"]).await?;
 
         let folder = scratch()?.join("cluster-folder");
         fs::create_dir_all(folder.join("inner"))?;
@@ -120,7 +120,7 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
             let data = json!({ "items": [], "files": [path], "dragOperationsMask": 1 });
             page.chromium("Input.dispatchDragEvent", json!({ "type": kind, "x": 400, "y": 400, "data": data })).await?;
         }
-        page.says("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
+        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
 
         let pods = PODS.replace("<b>", "big");
         open_file(page, "dump.yaml", format!("{NODES}---\n{pods}").as_bytes()).await?;

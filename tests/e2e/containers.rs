@@ -25,8 +25,8 @@ services: [{name: db, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2
 ";
 
 /// Waits until `service` is displayed in the state `expected`.
-/*>>wait_for_state*/ async fn state(page: &Page, service: &str, expected: &str) -> Result<()> {
-    page.until(&format!("{service} to be {expected}"), async || {
+async fn wait_for_state(page: &Page, service: &str, expected: &str) -> Result<()> {
+    page.wait_for(&format!("{service} to be {expected}"), async || {
         let element = page.find(&format!("service-{service}")).await?;
         Ok((element.attr("data-state").await?.as_deref() == Some(expected)).then_some(()))
     })
@@ -38,24 +38,26 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
     visit("a_compose_file_starts_its_services_in_order", async |page| {
         page.open("").await?;
         open_file(page, "compose.yaml", COMPOSE.as_bytes()).await?;
-        page.says("banner", &["compose.yaml was opened", "ports of a service"]).await?;
+        page.expect_text("banner", &["compose.yaml was opened", "ports of a service"]).await?;
         page.click("dismiss").await?;
         page.click("tab-services").await?;
         for service in ["db", "api", "web"] {
-            state(page, service, "ready").await?;
+            wait_for_state(page, service, "ready").await?;
         }
         // The arrow keys move along the dependency graph, and Enter opens the inspector.
         page.click("service-db").await?;
-        page.says("inspector", &["db", "postgres"]).await?;
+        page.expect_text("inspector", &["db", "postgres"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
-        page.says("inspector", &["api", "shop/api", "Depends on", "db", "healthy"]).await?;
+        page.expect_text("inspector", &["api", "shop/api", "Depends on", "db", "healthy"]).await?;
         page.click("scale-up").await?;
-        page.says("inspector", &["api-3"]).await?;
+        page.expect_text("inspector", &["api-3"]).await?;
         page.click("container-api-1").await?;
-        page.says("inspector", &["api-1", "ready", "is placed on"]).await?;
+        page.expect_text("inspector", &["api-1", "ready", "is placed on"]).await?;
         let events = page.events("starts on").await?;
-        let order: Vec<_> =
-            ["db-1", "api-1", "web-1"].iter().map(|name| events.iter().position(|line| line.starts_with(name))).collect();
+        let order: Vec<_> = ["db-1", "api-1", "web-1"]
+            .iter()
+            .map(|name| events.iter().position(|line| line.starts_with(name)))
+            .collect();
         ensure!(order.iter().all(Option::is_some) && order.is_sorted(), "{events:?}");
         Ok(())
     })
@@ -68,10 +70,10 @@ async fn drain_shows_what_blocks_it() -> Result<()> {
     visit("a_drain_says_what_holds_it_up", async |page| {
         page.open("").await?;
         open_file(page, "drain.yaml", DRAIN.as_bytes()).await?;
-        state(page, "db", "ready").await?;
+        wait_for_state(page, "db", "ready").await?;
         page.click("worker-node1").await?;
         page.click("drain").await?;
-        page.says("inspector", &["draining", "The disruption budget blocks evicting db-1: 2 ready, 2 required"])
+        page.expect_text("inspector", &["draining", "The disruption budget blocks evicting db-1: 2 ready, 2 required"])
             .await?;
         page.click("service-db").await?;
         page.click("scale-up").await?;
@@ -122,18 +124,18 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
         page.open("").await?;
         open_file(page, "shop.k8s.yaml", MANIFEST.as_bytes()).await?;
         for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")] {
-            state(page, service, expected).await?;
+            wait_for_state(page, service, expected).await?;
         }
         page.click("service-huge").await?;
         page.click("container-huge-1").await?;
-        page.says("inspector", &["huge-1", "pending", "2 too small"]).await?;
-        page.says("funnel", &["cpu: 64 requested", "free of 4"]).await?;
+        page.expect_text("inspector", &["huge-1", "pending", "2 too small"]).await?;
+        page.expect_text("funnel", &["cpu: 64 requested", "free of 4"]).await?;
         page.click("service-elsewhere").await?;
         page.click("container-elsewhere-1").await?;
-        page.says("funnel", &["Labels", "zone", "nowhere"]).await?;
+        page.expect_text("funnel", &["Labels", "zone", "nowhere"]).await?;
         page.set_speed("+", "100×").await?;
-        page.until("the end", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
-        page.says("control", &["3/5"]).await.map(drop)
+        page.wait_for("the end", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        page.expect_text("control", &["3/5"]).await.map(drop)
     })
     .await
 }
@@ -143,21 +145,22 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
 async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
     visit("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
-        let before = page.moment().await?;
+        let before = page.snapshot().await?;
         let mut alias_bomb = String::from("kind: Pod\na0: &a0 [x]\n");
         for level in 1..5_000 {
             writeln!(alias_bomb, "a{level}: &a{level} [*a{}]", level - 1)?;
         }
         let cycle = "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
-        let bad = BAD.iter().map(|(cpu, expected)| ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec()));
+        let bad =
+            BAD.iter().map(|(cpu, expected)| ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec()));
         let other_cases = [
             ("bombs.k8s.yaml", alias_bomb, vec!["a63.0", "nested more than 64 deep"]),
             ("cycle.compose.yaml", cycle.to_owned(), vec!["line 2, column 29", "services.a.depends_on", "a → b → a"]),
         ];
         for (name, text, expected) in bad.chain(other_cases) {
             open_file(page, name, text.as_bytes()).await?;
-            page.says("banner", &[&[&*format!("{name} was not opened")], &expected[..]].concat()).await?;
-            ensure!(page.moment().await? == before, "{name} touched the run");
+            page.expect_text("banner", &[&[&*format!("{name} was not opened")], &expected[..]].concat()).await?;
+            ensure!(page.snapshot().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }
         Ok(())

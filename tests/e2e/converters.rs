@@ -126,7 +126,7 @@ async fn snippet_works_after_converters_and_editors() -> Result<()> {
         }
         println!("It lives after {}.", outputs.keys().map(String::as_str).collect::<Vec<_>>().join(", "));
         // Discard console errors, which the editors and converters may cause themselves.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }

@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 
 use crate::{
     harness::{Page, visit},
-    page::{Moment, Worker},
+    page::{PageSnapshot, Worker},
 };
 
 #[tokio::test]
@@ -26,34 +26,38 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
         page.press(&[Key::Escape]).await?;
         // An arrow key on the scrubber (pressed below) advances by 12 s, a twentieth of four minutes, so the run must get that far first.
         let target_seconds = before.seconds() + 13.0;
-        page.until("more time to pass", async || Ok((page.moment().await?.seconds() > target_seconds).then_some(()))).await?;
+        page.wait_for("more time to pass", async || {
+            Ok((page.snapshot().await?.seconds() > target_seconds).then_some(()))
+        })
+        .await?;
         page.play(false).await?;
         finished_once_elsewhere(page, &lost, &victim.name).await?;
-        let after = page.moment().await?;
+        let after = page.snapshot().await?;
         ensure!(after.count("requeued")? as usize >= lost.len(), "{after:?}");
         ensure!(after.count("completed")? > before.count("completed")?, "{after:?}");
-        ensure!(after.count("arrived")? == standing(&after)?, "tasks are missing: {after:?}");
+        ensure!(after.count("arrived")? == total_tasks(&after)?, "tasks are missing: {after:?}");
 
         // Rewind by clicking the scrubber, and then with the keyboard.
         page.scrub(fraction).await?;
-        shows(page, &before).await?;
+        wait_for_snapshot(page, &before).await?;
         focus_scrubber(page).await?;
         page.press(&[Key::Right]).await?;
-        page.until("the key to go on", async || Ok((page.moment().await?.time != before.time).then_some(()))).await?;
+        page.wait_for("the key to go on", async || Ok((page.snapshot().await?.time != before.time).then_some(())))
+            .await?;
         page.press(&[Key::Left]).await?;
-        shows(page, &before).await?;
+        wait_for_snapshot(page, &before).await?;
 
         // Seeking forward again must restore the same counts.
         page.press(&[Key::End]).await?;
-        shows(page, &after).await
+        wait_for_snapshot(page, &after).await
     })
     .await
 }
 
 /// Seeks to a time before the scripted faults at which a worker has both running and queued tasks. Returns the fraction of the timeline, the page's state and that worker.
-async fn find_busy_worker(page: &Page) -> Result<(f64, Moment, Worker)> {
+async fn find_busy_worker(page: &Page) -> Result<(f64, PageSnapshot, Worker)> {
     let mut fraction = 0.01;
-    page.until("a busy worker", async || {
+    page.wait_for("a busy worker", async || {
         fraction += 0.004;
         let snapshot = page.scrub(fraction).await?;
         let busy = |worker: &&Worker| worker.health == "up" && !worker.running.is_empty() && !worker.waiting.is_empty();
@@ -67,11 +71,11 @@ async fn find_busy_worker(page: &Page) -> Result<(f64, Moment, Worker)> {
 async fn crash(page: &Page, worker: &str) -> Result<()> {
     page.set_speed("-", "1/1000×").await?;
     page.click(&format!("worker-{worker}")).await?;
-    page.says("inspector", &[worker, "Crash"]).await?;
+    page.expect_text("inspector", &[worker, "Crash"]).await?;
     page.play(true).await?;
     page.click("crash").await?;
-    page.until("the crash", async || {
-        let snapshot = page.moment().await?;
+    page.wait_for("the crash", async || {
+        let snapshot = page.snapshot().await?;
         let card = snapshot.worker(worker)?;
         Ok((snapshot.playing && card.health == "crashed" && card.running.is_empty()).then_some(()))
     })
@@ -87,26 +91,27 @@ async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) 
         let elsewhere = !finished.iter().any(|line| line.ends_with(&format!(" {crashed}")));
         ensure!(finished.len() == 1 && elsewhere, "{task} did not finish once and elsewhere: {finished:?}");
         let assignments = page.events(&format!("{task} is assigned to ")).await?;
-        let has_attempt_number = assignments.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", assignments.len())));
+        let has_attempt_number =
+            assignments.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", assignments.len())));
         ensure!(assignments.len() > 1 && has_attempt_number, "the attempts of {task} are not counted: {assignments:?}");
     }
     Ok(())
 }
 
 /// Returns the sum of the task counts over all states.
-/*>>total_tasks*/ fn standing(snapshot: &Moment) -> Result<u32> {
+fn total_tasks(snapshot: &PageSnapshot) -> Result<u32> {
     let states = ["submitting", "waiting", "running", "completed", "rejected"];
     states.into_iter().map(|state| snapshot.count(state)).sum()
 }
 
 /// Waits until the page's state equals `expected`.
-/*>>wait_for_snapshot*/ async fn shows(page: &Page, expected: &Moment) -> Result<()> {
-    let shown = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot == expected));
-    let waited = page.until(&expected.time, shown).await;
-    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.moment().await?);
+async fn wait_for_snapshot(page: &Page, expected: &PageSnapshot) -> Result<()> {
+    let shown = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot == expected));
+    let waited = page.wait_for(&expected.time, shown).await;
+    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.snapshot().await?);
     Ok(())
 }
 
 async fn focus_scrubber(page: &Page) -> Result<()> {
-    page.ask("document.querySelector('[data-testid=scrubber]').focus()", Vec::new()).await
+    page.evaluate("document.querySelector('[data-testid=scrubber]').focus()", Vec::new()).await
 }

@@ -8,7 +8,7 @@ use switchyard_database::save;
 use switchyard_database::sqlite::Value::{Integer, Null, Real, Text};
 use switchyard_database::sqlite::Writer;
 
-use crate::export::{CATCH, saved};
+use crate::export::{RECORD_DOWNLOADS, download};
 use crate::files::open_file;
 use crate::harness::visit;
 
@@ -21,20 +21,20 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         let scenario = builtin::scenario("leader-crash").context("it is built in")?;
         let at = Time(4_000_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await?;
-        let _: bool = page.ask(CATCH, vec![]).await?;
+        let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         page.type_text("w").await?;
-        let (name, _, size, text) = saved(page, "save-db").await?;
+        let (name, _, size, text) = download(page, "save-db").await?;
         let file = save("leader-crash", &scenario.clone().into(), at).map_err(|error| anyhow!("{error:?}"))?;
         ensure!(size as usize == file.len() && text == String::from_utf8_lossy(&file), "{name} has other bytes");
 
         page.open("").await?;
         open_file(page, "cut.db", &file[..file.len() / 2]).await?;
-        page.says("banner", &["cut.db", "cut short"]).await?;
+        page.expect_text("banner", &["cut.db", "cut short"]).await?;
         open_file(page, "kept.db", &file).await?;
-        page.says("database-run-1", &[&scenario.title, "stopped at 0:04.000"]).await?;
+        page.expect_text("database-run-1", &[&scenario.title, "stopped at 0:04.000"]).await?;
         page.click("database-run-1").await?;
-        page.says("note", &["Run 1 of kept.db", "the fingerprint matches"]).await?;
-        ensure!(page.complaints().await?.is_empty(), "{:?}", page.complaints().await?);
+        page.expect_text("note", &["Run 1 of kept.db", "the fingerprint matches"]).await?;
+        ensure!(page.console_problems().await?.is_empty(), "{:?}", page.console_problems().await?);
         Ok(())
     })
     .await
@@ -60,10 +60,10 @@ async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
 
         page.open("").await?;
         open_file(page, "plan.db", &writer.finish((APPLICATION, 1)).context("it is small")?).await?;
-        page.says("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
-        page.says("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;
+        page.expect_text("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
+        page.expect_text("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;
         let dots = "return [...document.querySelectorAll('.db-plot circle')].map((dot) => dot.getAttribute('cx'))";
-        let dots: Vec<String> = page.ask(dots, vec![]).await?;
+        let dots: Vec<String> = page.evaluate(dots, vec![]).await?;
         ensure!(dots == ["75.00%", "25.00%"], "on an axis from 1 to 5: {dots:?}");
         Ok(())
     })

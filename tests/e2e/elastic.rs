@@ -9,13 +9,13 @@ use anyhow::{Result, ensure};
 async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
     visit("node_pools", async |page| {
         open_at(page, "node-pools", 600).await?;
-        page.says("elastic", &["bill so far", "Containers", "Nodes in service"]).await?;
+        page.expect_text("elastic", &["bill so far", "Containers", "Nodes in service"]).await?;
         page.type_text("v").await?;
-        page.says("lane-1-name", &["target: 40"]).await?;
-        page.says("race-verdict", &["On the Pareto frontier"]).await?;
+        page.expect_text("lane-1-name", &["target: 40"]).await?;
+        page.expect_text("race-verdict", &["On the Pareto frontier"]).await?;
         let count_positions =
             "return new Set([...document.querySelectorAll('.frontier .letter')].map(dot => dot.style.left)).size";
-        ensure!(page.ask::<u32>(count_positions, Vec::new()).await? > 2, "the lanes have the same bill");
+        ensure!(page.evaluate::<u32>(count_positions, Vec::new()).await? > 2, "the lanes have the same bill");
         is_accessible(page, "the frontier").await
     })
     .await

@@ -38,7 +38,7 @@ impl Drop for Host {
 }
 
 /// Evaluates the method `call` on the page's figure element, and returns `{ value }` or `{ error }`.
-/*>>call_figure*/ pub async fn figure(page: &Page, call: &str) -> Result<Value> {
+pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
          const figure = document.querySelector('switchyard-figure') ?? document.querySelector('div[data-switchyard]').figure;
@@ -51,7 +51,9 @@ fn element(page: &Page, attributes: &str) -> String {
     let script = format!("<script type=\"module\" src=\"{}figure.js\"></script>", page.address);
     let listeners = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
         addEventListener(name, (event) => { if (event.detail) (heard[name] ??= []).push(event.detail); }, true);</script>";
-    format!("{listeners}{script}<switchyard-figure {attributes}><p id=\"still\">A still picture</p></switchyard-figure>")
+    format!(
+        "{listeners}{script}<switchyard-figure {attributes}><p id=\"still\">A still picture</p></switchyard-figure>"
+    )
 }
 
 #[tokio::test]
@@ -59,27 +61,27 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
     visit("a_page_of_another_origin_shows_a_figure", async |page| {
         let host = Host::serve("element", "", &element(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
         page.client.goto(&host.server.address()).await?;
-        page.until("the element", async || Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
+        page.wait_for("the element", async || Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
         // No application code is fetched before the figure is started.
         let fetched = "return performance.getEntriesByType('resource').filter((entry) => entry.name.includes('wasm') || entry.name.includes('embed')).length";
-        ensure!(page.ask::<u32>(fetched, vec![]).await? == 0);
-        page.ask::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
-        page.until("the figure", async || Ok(page.ask::<bool>("return !!heard.ready", vec![]).await?.then_some(()))).await?;
+        ensure!(page.evaluate::<u32>(fetched, vec![]).await? == 0);
+        page.evaluate::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
+        page.wait_for("the figure", async || Ok(page.evaluate::<bool>("return !!heard.ready", vec![]).await?.then_some(()))).await?;
         let [expected, actual]: [f64; 2] = page
-            .ask("const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe'); return [(innerWidth < 1024 ? 540 : 440) + 264 + 76 + 44, frame.clientHeight]", vec![])
+            .evaluate("const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe'); return [(innerWidth < 1024 ? 540 : 440) + 264 + 76 + 44, frame.clientHeight]", vec![])
             .await?;
         ensure!((actual - expected).abs() < 4.0, "{actual} instead of {expected} pixels high");
 
-        let state = figure(page, "state()").await?["value"].take();
+        let state = call_figure(page, "state()").await?["value"].take();
         ensure!(state["playing"] == json!(false) && state["view"]["now"] == json!("1s"), "{state}");
-        let crashed = figure(page, "act('crash: w1')").await?["value"].take();
+        let crashed = call_figure(page, "act('crash: w1')").await?["value"].take();
         ensure!(crashed.is_object(), "{crashed}");
-        let later = figure(page, "seek('3s')").await?["value"].take();
+        let later = call_figure(page, "seek('3s')").await?["value"].take();
         ensure!(later["view"]["workers"][0]["health"] == json!("crashed"), "{}", later["view"]["workers"][0]);
-        ensure!(figure(page, "act('smash: w1')").await?["error"].as_str().is_some_and(|error| error.contains("act: ")));
+        ensure!(call_figure(page, "act('smash: w1')").await?["error"].as_str().is_some_and(|error| error.contains("act: ")));
         let count_crashes = "return (heard.event ?? []).map((event) => JSON.stringify(event)).filter((event) => event.includes('node_crashed')).length";
-        ensure!(page.ask::<u32>(count_crashes, vec![]).await? == 1, "one crash is told once");
-        let after_reset = figure(page, "reset()").await?["value"].take();
+        ensure!(page.evaluate::<u32>(count_crashes, vec![]).await? == 1, "one crash is told once");
+        let after_reset = call_figure(page, "reset()").await?["value"].take();
         ensure!(after_reset["fingerprint"] == state["fingerprint"], "{after_reset}");
         // The figure must not change the host page's URL.
         ensure!(page.client.current_url().await?.fragment().is_none());
@@ -97,17 +99,17 @@ async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()
         let host = Host::serve("frame", "", &body)?;
         page.client.goto(&host.server.address()).await?;
         let height = page
-            .until("its height", async || {
-                page.ask::<Option<u32>>("return heard.find((data) => data.event === 'height')?.height", vec![]).await
+            .wait_for("its height", async || {
+                page.evaluate::<Option<u32>>("return heard.find((data) => data.event === 'height')?.height", vec![]).await
             })
             .await?;
         ensure!(height == 264 + 44, "{height}");
         let frame = page.client.find(fantoccini::Locator::Css("iframe")).await?;
         frame.enter_frame().await?;
-        let shown = page.until("the chart", async || page.text("outside").await).await?;
+        let shown = page.wait_for("the chart", async || page.text("outside").await).await?;
         ensure!(shown == "在 Switchyard 中打开", "{shown}");
         let [stage, gantt, dark]: [bool; 3] = page
-            .ask("return [!!document.querySelector('.stage'), !!document.querySelector('.gantt, .empty'), document.documentElement.dataset.theme === 'dark']", vec![])
+            .evaluate("return [!!document.querySelector('.stage'), !!document.querySelector('.gantt, .empty'), document.documentElement.dataset.theme === 'dark']", vec![])
             .await?;
         ensure!(!stage && gantt && dark);
         page.client.clone().enter_parent_frame().await?;
@@ -123,18 +125,18 @@ async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_for
         let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"frame-src 'none'\">";
         let host = Host::serve("forbidden", policy, &element(page, "scenario=\"leader-crash\""))?;
         page.client.goto(&host.server.address()).await?;
-        page.until("the element", async || Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
-        page.ask::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
+        page.wait_for("the element", async || Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
+        page.evaluate::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
         let reason = page
-            .until("the reason", async || {
+            .wait_for("the reason", async || {
                 let shown = "const p = document.querySelector('switchyard-figure').shadowRoot.querySelector('p'); return p.hidden ? null : p.textContent";
-                page.ask::<Option<String>>(shown, vec![]).await
+                page.evaluate::<Option<String>>(shown, vec![]).await
             })
             .await?;
         ensure!(reason.contains("content security policy"), "{reason}");
-        ensure!(page.ask::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
+        ensure!(page.evaluate::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
         // The browser's console errors about the blocked frame are expected.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -149,7 +151,8 @@ async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
         page.client.goto(&format!("{}embed/#scenario=leader-crash", page.address)).await?;
         let shown = "const box = document.getElementById('failed'); const image = box?.querySelector('img');
             return image?.naturalWidth > 400 && box.checkVisibility() ? box.innerText : null";
-        let message = page.until("the picture", async || page.ask::<Option<String>>(shown, vec![]).await).await?;
+        let message =
+            page.wait_for("the picture", async || page.evaluate::<Option<String>>(shown, vec![]).await).await?;
         ensure!(message.contains("too old") && message.contains("Firefox 121"), "{message}");
         ensure!(page.text("time").await?.is_none(), "the program runs all the same");
         Ok(())
@@ -162,23 +165,25 @@ async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> R
     visit("an_exercise_that_is_solved_gives_a_code", async |page| {
         let host = Host::serve("exercise", "", &element(page, "exercise=\"partition\" student=\"s 1\""))?;
         page.client.goto(&host.server.address()).await?;
-        page.until("the element", async || {
-            Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
+        page.wait_for("the element", async || {
+            Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
         })
         .await?;
         for call in SOLUTION {
-            let answer = figure(page, call).await?;
+            let answer = call_figure(page, call).await?;
             ensure!(answer["error"].is_null(), "{call}: {answer}");
         }
-        ensure!(page.ask::<bool>("return !heard.solved", vec![]).await?, "the end is still to be seen");
-        figure(page, "seek(20)").await?;
+        ensure!(page.evaluate::<bool>("return !heard.solved", vec![]).await?, "the end is still to be seen");
+        call_figure(page, "seek(20)").await?;
         let code = page
-            .until("the code", async || page.ask::<Option<String>>("return heard.solved?.[0]?.code", vec![]).await)
+            .wait_for("the code", async || {
+                page.evaluate::<Option<String>>("return heard.solved?.[0]?.code", vec![]).await
+            })
             .await?;
         let solved = exercise::verify(&code).ok().context("the code replays")?;
         ensure!(solved.exercise.key == "partition" && exercise::student_in(&code).as_deref() == Some("s 1"), "{code}");
         let allowed = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe').allow";
-        ensure!(page.ask::<String>(allowed, vec![]).await? == "clipboard-write");
+        ensure!(page.evaluate::<String>(allowed, vec![]).await? == "clipboard-write");
         Ok(())
     })
     .await
@@ -195,24 +200,25 @@ async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() 
             format!("<div class=\"reveal\"><div class=\"slides\"><section><h2>Raft</h2>{shown}</section></div></div>");
         let host = Host::serve("slide", head, &body)?;
         page.client.goto(&host.server.address()).await?;
-        page.holds("the element", "customElements.get('switchyard-figure')").await?;
-        figure(page, "state()").await?;
-        page.holds("a full slide", "one('section').offsetHeight > 500 && one('section').offsetHeight <= 600").await?;
-        page.ask::<()>("document.body.className = 'dark'", vec![]).await?;
+        page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
+        call_figure(page, "state()").await?;
+        page.wait_for_js("a full slide", "one('section').offsetHeight > 500 && one('section').offsetHeight <= 600")
+            .await?;
+        page.evaluate::<()>("document.body.className = 'dark'", vec![]).await?;
         enter_figure(page).await?;
-        page.holds("the dark theme", "document.documentElement.dataset.theme === 'dark'").await?;
+        page.wait_for_js("the dark theme", "document.documentElement.dataset.theme === 'dark'").await?;
         page.find("scrubber").await?.send_keys(&fantoccini::key::Key::PageDown).await?;
         page.client.enter_parent_frame().await?;
-        page.holds("the key", "window.turned === 34").await?;
+        page.wait_for_js("the key", "window.turned === 34").await?;
 
         let laboratory = "const figure = document.querySelector('switchyard-figure');
             figure.setAttribute('views', 'operations'); figure.setAttribute('scenario', 'lock-without-fencing')";
-        page.ask::<()>(laboratory, vec![]).await?;
-        page.holds("the laboratory's figure", "heard.ready.length > 1").await?;
+        page.evaluate::<()>(laboratory, vec![]).await?;
+        page.wait_for_js("the laboratory's figure", "heard.ready.length > 1").await?;
         enter_figure(page).await?;
         page.client.find(fantoccini::Locator::Css("body")).await?.send_keys(&fantoccini::key::Key::PageUp).await?;
         page.client.enter_parent_frame().await?;
-        page.holds("its key", "window.turned === 33").await
+        page.wait_for_js("its key", "window.turned === 33").await
     })
     .await
 }
@@ -227,8 +233,8 @@ async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result
             document.createElement = (name) => Object.assign(make(name), name === 'iframe' ? { sandbox: '' } : {})</script>";
         let host = Host::serve("silent", head, &element(page, "scenario=\"leader-crash\" autoplay"))?;
         page.client.goto(&host.server.address()).await?;
-        page.holds("the error", "heard.error?.[0].message.includes('X-Frame-Options') && one('#still').checkVisibility()").await?;
-        page.complaints().await.map(drop)
+        page.wait_for_js("the error", "heard.error?.[0].message.includes('X-Frame-Options') && one('#still').checkVisibility()").await?;
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -239,16 +245,16 @@ async fn figure_emits_events_during_playback() -> Result<()> {
     visit("events_while_playing", async |page| {
         let host = Host::serve("playing", "", &element(page, "scenario=\"leader-crash\""))?;
         page.client.goto(&host.server.address()).await?;
-        page.holds("the element", "customElements.get('switchyard-figure')").await?;
-        figure(page, "play()").await?;
-        page.holds("events that no order asked for", "heard.event?.length > 100").await
+        page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
+        call_figure(page, "play()").await?;
+        page.wait_for_js("events that no order asked for", "heard.event?.length > 100").await
     })
     .await
 }
 
 async fn enter_figure(page: &Page) -> Result<()> {
     let frame = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
-    let frame: Value = page.ask(frame, vec![]).await?;
+    let frame: Value = page.evaluate(frame, vec![]).await?;
     let id = frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;
     Ok(fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?)
 }

@@ -8,20 +8,20 @@ use switchyard::clock::Time;
 #[tokio::test]
 async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> Result<()> {
     visit("knob_compares", async |page| {
-        page.as_a_newcomer().await?;
-        page.size(1366, 650).await?;
+        page.simulate_first_visit().await?;
+        page.set_viewport(1366, 650).await?;
         page.open_at("metastable", Time(1_000_000)).await?;
-        page.says("marks", &["w1 stalls", "result"]).await?;
+        page.expect_text("marks", &["w1 stalls", "result"]).await?;
         page.client.find(fantoccini::Locator::Css(".mark.coming")).await?.click().await?;
-        page.says("time", &["0:05.000"]).await?;
+        page.expect_text("time", &["0:05.000"]).await?;
         page.click("end").await?;
-        page.says("next", &["Retry budget"]).await?;
+        page.expect_text("next", &["Retry budget"]).await?;
         page.click("next").await?;
-        page.says("next", &["Breaker"]).await?;
-        page.until("its link", async || Ok(page.link().await?.view.contains_key("knob").then_some(()))).await?;
+        page.expect_text("next", &["Breaker"]).await?;
+        page.wait_for("its link", async || Ok(page.link().await?.view.contains_key("knob").then_some(()))).await?;
         page.client.refresh().await?;
-        page.says("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
-        page.says("picture", &["earlier run"]).await?;
+        page.expect_text("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
+        page.expect_text("picture", &["earlier run"]).await?;
         is_accessible(page, "a turned knob").await
     })
     .await
@@ -31,18 +31,19 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
 #[ignore = "with --all"]
 async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
     visit("drawer", async |page| {
-        page.as_a_newcomer().await?;
-        page.size(1366, 650).await?;
+        page.simulate_first_visit().await?;
+        page.set_viewport(1366, 650).await?;
         page.open_at("lying-disk", Time(6_400_000)).await?;
         page.click("lead-do").await?;
-        page.says("why-story", &["disk of n2", "commits", "n2 crashes", "is elected", "safety violated"]).await?;
-        page.holds("a high picture", "one('.picture').clientHeight > 340").await?;
+        page.expect_text("why-story", &["disk of n2", "commits", "n2 crashes", "is elected", "safety violated"])
+            .await?;
+        page.wait_for_js("a high picture", "one('.picture').clientHeight > 340").await?;
         is_accessible(page, "the drawer").await?;
         page.click("tab-log").await?;
-        page.holds("a panel in the drawer", "!one('.side').checkVisibility() && one('#panel').clientWidth < 500")
+        page.wait_for_js("a panel in the drawer", "!one('.side').checkVisibility() && one('#panel').clientWidth < 500")
             .await?;
         page.click("widen").await?;
-        page.holds("a wide panel", "one('#panel').clientWidth === innerWidth").await?;
+        page.wait_for_js("a wide panel", "one('#panel').clientWidth === innerWidth").await?;
         page.click("tab-details").await?;
         ensure!(page.find("picture").await?.is_displayed().await?, "the picture is not back");
         Ok(())
@@ -54,12 +55,12 @@ async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
 #[ignore = "with --all"]
 async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
     visit("why_mistake", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.open_at("figure-8", Time(200_000)).await?;
         page.client.find(fantoccini::Locator::Css("[data-testid=knob-1]")).await?.click().await?;
-        page.says("lead-do", &["Show why"]).await?;
+        page.expect_text("lead-do", &["Show why"]).await?;
         page.click("lead-do").await?;
-        page.says("why-mistake", &["committed by counting"]).await.map(drop)
+        page.expect_text("why-mistake", &["committed by counting"]).await.map(drop)
     })
     .await
 }
@@ -68,12 +69,12 @@ async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
 #[ignore = "with --all"]
 async fn manual_policy_change_replaces_the_headline_and_hides_the_knob() -> Result<()> {
     visit("policy_by_hand", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         let scenario = switchyard::builtin::scenario("two-choices").expect("it is built in");
         let inputs: Vec<_> = switchyard::scenario::from_text("[{at: 1s, set_balance: round_robin}]")?;
         page.open(&format!("#{}", switchyard::link::encode(&scenario, &inputs, Time(2_000_000), None))).await?;
-        page.says("lead", &["with a policy that you changed"]).await?;
-        page.holds("no knob", "!one('.knob')").await
+        page.expect_text("lead", &["with a policy that you changed"]).await?;
+        page.wait_for_js("no knob", "!one('.knob')").await
     })
     .await
 }

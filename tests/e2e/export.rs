@@ -9,7 +9,7 @@ use switchyard::{builtin, link};
 use crate::harness::{Page, visit};
 
 /// Script that records downloads in `window.saved` instead of saving them.
-/*>>RECORD_DOWNLOADS*/ pub const CATCH: &str = "
+pub const RECORD_DOWNLOADS: &str = "
     window.saved = [];
     const known = new Map();
     const make = URL.createObjectURL.bind(URL);
@@ -21,14 +21,14 @@ use crate::harness::{Page, visit};
     return true";
 
 /// Clicks `button` and returns the name, media type, size and text of the downloaded file.
-/*>>download*/ pub async fn saved(page: &Page, button: &str) -> Result<(String, String, f64, String)> {
-    let before: usize = page.ask("return window.saved.length", vec![]).await?;
+pub async fn download(page: &Page, button: &str) -> Result<(String, String, f64, String)> {
+    let before: usize = page.evaluate("return window.saved.length", vec![]).await?;
     page.click(button).await?;
     let poll = async || {
-        let downloads: Vec<(String, String, f64, String)> = page.ask("return window.saved", vec![]).await?;
+        let downloads: Vec<(String, String, f64, String)> = page.evaluate("return window.saved", vec![]).await?;
         Ok(downloads.into_iter().nth(before))
     };
-    page.until("the file", poll).await
+    page.wait_for("the file", poll).await
 }
 
 #[tokio::test]
@@ -40,35 +40,35 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         let hash = session.fingerprint().value();
         let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         page.open(&format!("#{run}")).await?;
-        let _: bool = page.ask(CATCH, vec![]).await?;
+        let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         page.type_text("w").await?;
         // The golden figures belong to no page, so turn off the embedded link.
-        page.until("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
+        page.wait_for("the sheet", async || Ok(page.text("export-sheet").await?)).await?;
         page.click("export-link").await?;
         for (kind, name) in
             [("stage", "playground.stage.svg"), ("lanes", "playground.lanes.svg"), ("log", "playground.log.svg")]
         {
             page.choose("export-kind", kind).await?;
-            drawn(page).await?;
-            let (file, media, _, text) = saved(page, "save-svg").await?;
+            wait_for_preview(page).await?;
+            let (file, media, _, text) = download(page, "save-svg").await?;
             ensure!(file == format!("switchyard-{kind}-0-22.500.svg") && media == "image/svg+xml", "{file} {media}");
             let golden = format!("{}/golden/figures/{name}", env!("CARGO_MANIFEST_DIR"));
             ensure!(text == std::fs::read_to_string(&golden)?, "{kind} is not {golden}:\n{text}");
         }
-        let (file, media, size, _) = saved(page, "save-png").await?;
+        let (file, media, size, _) = download(page, "save-png").await?;
         ensure!(file.ends_with(".png") && media == "image/png" && size > 10_000.0, "{file} {media} {size}");
-        let (file, _, _, events) = saved(page, "save-ndjson").await?;
+        let (file, _, _, events) = download(page, "save-ndjson").await?;
         let count = session.view().next.0 as usize;
         ensure!(file == "switchyard-0-22.500.ndjson" && events.lines().count() == count, "{file}: not {count} events");
-        ensure!(page.complaints().await?.is_empty(), "{:?}", page.complaints().await?);
+        ensure!(page.console_problems().await?.is_empty(), "{:?}", page.console_problems().await?);
         Ok(())
     })
     .await
 }
 
 /// Waits until the preview reflects the latest selection.
-/*>>wait_for_preview*/ async fn drawn(page: &Page) -> Result<()> {
+async fn wait_for_preview(page: &Page) -> Result<()> {
     let busy = "return document.querySelector(\"[data-testid='export-preview']\").getAttribute('aria-busy')";
-    let poll = async || Ok((page.ask::<String>(busy, vec![json!(null)]).await? == "false").then_some(()));
-    page.until("the figure", poll).await
+    let poll = async || Ok((page.evaluate::<String>(busy, vec![json!(null)]).await? == "false").then_some(()));
+    page.wait_for("the figure", poll).await
 }

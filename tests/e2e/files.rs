@@ -8,7 +8,7 @@ use serde_json::json;
 use switchyard::{clock::Time, import, rng::Rng, session::Session};
 
 use crate::{
-    harness::{Page, few, scratch, visit},
+    harness::{Page, sample_evenly, scratch, visit},
     opening::tasks_finish,
 };
 
@@ -46,10 +46,10 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
         let policies = "policies: {binding: late, queue: easy, place: best_fit}";
         let text = format!("{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 9}}]}}], {policies}}}");
         page.fill("editor-text", &text).await?;
-        page.says("editor-notes", &NOTE).await?;
+        page.expect_text("editor-notes", &NOTE).await?;
         page.click("apply").await?;
         page.click("notes-bar").await?;
-        page.says("notes", &NOTE).await?;
+        page.expect_text("notes", &NOTE).await?;
         Ok(())
     })
     .await
@@ -61,19 +61,19 @@ async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() ->
     visit("a_bad_text_is_refused_at_its_place", async |page| {
         page.open("").await?;
         page.click("edit").await?;
-        page.says("editor-error", &["Valid"]).await?;
-        for (text, expected) in few(2, BAD) {
+        page.expect_text("editor-error", &["Valid"]).await?;
+        for (text, expected) in sample_evenly(2, BAD) {
             page.fill("editor-text", text).await?;
-            page.says("editor-error", expected).await?;
+            page.expect_text("editor-error", expected).await?;
             ensure!(!page.find("apply").await?.is_enabled().await?, "{text:?} can be applied");
             tasks_finish(page).await?;
         }
         page.fill("editor-text", "version: 1\ntitle: Mine\nuntil: 1m\nnodes: [{count: 3, cpu: 1}]\n").await?;
-        page.says("editor-error", &["Valid"]).await?;
-        ensure!(page.moment().await?.workers.len() > 3, "a text began to run before it was applied");
+        page.expect_text("editor-error", &["Valid"]).await?;
+        ensure!(page.snapshot().await?.workers.len() > 3, "a text began to run before it was applied");
         page.click("apply").await?;
-        page.says("inspector", &["Mine"]).await?;
-        ensure!(page.moment().await?.workers.len() == 3);
+        page.expect_text("inspector", &["Mine"]).await?;
+        ensure!(page.snapshot().await?.workers.len() == 3);
         Ok(())
     })
     .await
@@ -102,8 +102,8 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
         ];
         for (name, bytes, expected) in files {
             open_file(page, name, bytes).await?;
-            page.says("banner", expected).await?;
-            ensure!(page.moment().await? == before, "{name} touched the run");
+            page.expect_text("banner", expected).await?;
+            ensure!(page.snapshot().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }
         page.play(true).await?;
@@ -120,14 +120,14 @@ async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
     visit("both_pages_read_a_workbook", async |page| {
         page.open_and_pause().await?;
         open_file(page, "tables.xlsx", WORKBOOK).await?;
-        page.says("banner", &["tables.xlsx was opened", "the sheet \"Jobs\""]).await?;
+        page.expect_text("banner", &["tables.xlsx was opened", "the sheet \"Jobs\""]).await?;
         open_file(page, "spans.json", TRACE).await?;
-        page.says("banner", &["a Zipkin trace"]).await?;
+        page.expect_text("banner", &["a Zipkin trace"]).await?;
         page.load("lab/").await?;
         open_file(page, "tables.xlsx", WORKBOOK).await?;
-        page.says("sheet-note", &["the sheet \"History\""]).await?;
+        page.expect_text("sheet-note", &["the sheet \"History\""]).await?;
         open_file(page, "spans.json", TRACE).await?;
-        page.says("error", &["a Zipkin trace"]).await?;
+        page.expect_text("error", &["a Zipkin trace"]).await?;
         Ok(())
     })
     .await
@@ -145,10 +145,10 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
 
         page.open("").await?;
         open_file(page, "log.swf", log.as_bytes()).await?;
-        page.says("inspector", &["Test machine"]).await?;
+        page.expect_text("inspector", &["Test machine"]).await?;
         page.set_speed("+", "5000×").await?;
-        page.says("narration", &["228 of 228 tasks done"]).await?;
-        let end = page.moment().await?;
+        page.expect_text("narration", &["228 of 228 tasks done"]).await?;
+        let end = page.snapshot().await?;
         ensure!(end.count("completed")? as usize == JOBS && !end.playing, "{end:?}");
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
@@ -172,10 +172,10 @@ async fn a_dropped_file_is_opened() -> Result<()> {
             for (const type of ['dragover', 'drop']) {
               page.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer: data }));
             }";
-        page.ask::<()>(drop, vec![json!("arrival,length\n0,2\n1,4\n")]).await?;
-        page.says("inspector", &["jobs"]).await?;
+        page.evaluate::<()>(drop, vec![json!("arrival,length\n0,2\n1,4\n")]).await?;
+        page.expect_text("inspector", &["jobs"]).await?;
         page.set_speed("+", "20×").await?;
-        page.says("narration", &["2 of 2 tasks done"]).await?;
+        page.expect_text("narration", &["2 of 2 tasks done"]).await?;
         Ok(())
     })
     .await
@@ -187,20 +187,20 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
     visit("the_reader_says_which_heading_is_which", async |page| {
         page.open("").await?;
         open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
-        page.says("columns-sheet", &["Kesto (first row: 2)"]).await?;
+        page.expect_text("columns-sheet", &["Kesto (first row: 2)"]).await?;
         ensure!(!page.find("apply-columns").await?.is_enabled().await?, "a table without a length can be opened");
         // A wrong mapping is rejected with the position of the bad cell, and can be corrected.
         page.choose("column-length", "4").await?;
         page.click("apply-columns").await?;
-        page.says("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
+        page.expect_text("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
         page.click("choose-columns").await?;
         page.choose("column-length", "3").await?;
         page.choose("column-arrival", "2").await?;
         page.click("apply-columns").await?;
-        page.says("banner", &["orders.csv was opened", "\"Huom\" is not used"]).await?;
+        page.expect_text("banner", &["orders.csv was opened", "\"Huom\" is not used"]).await?;
         page.click("dismiss").await?;
         page.set_speed("+", "20×").await?;
-        page.says("narration", &["2 of 2 tasks done"]).await?;
+        page.expect_text("narration", &["2 of 2 tasks done"]).await?;
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
         let tasks = page.link().await?.scenario.workload.swap_remove(0).tasks;

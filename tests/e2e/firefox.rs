@@ -21,7 +21,7 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
     let Some(driver) = needed("geckodriver", on_path("geckodriver")) else { return Ok(()) };
     let port = free_port()?;
     let mut driver = Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
-    driver.until(Duration::from_secs(30), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    driver.wait_until_ready(Duration::from_secs(30), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
     let options = json!({ "args": ["-headless", "--width=1440", "--height=900"] });
     let capabilities = [("moz:firefoxOptions".to_owned(), options)].into_iter().collect();
     let client = ClientBuilder::new(HttpConnector::new())
@@ -30,18 +30,18 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
         .await?;
     let server = Server::start(&site::dist(&root()?), 0)?;
     let page = Page::new(client, server.address());
-    let outcome = follow(&page).await;
+    let outcome = run_checks(&page).await;
     // Close the browser explicitly, because killing the driver would leave it running.
     let closed = page.client.close().await;
     outcome.and(closed.map_err(Into::into))
 }
 
-/*>>run_checks*/ async fn follow(page: &Page) -> Result<()> {
+async fn run_checks(page: &Page) -> Result<()> {
     page.open("").await?;
     let first = leader(page, None).await?;
     page.click("lead-do").await?;
     let second = leader(page, Some(&first)).await?;
-    page.says("lead", &[&second.name, "no task was lost"]).await?;
+    page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
     page.type_text("?").await?;
     page.find("help-sheet").await?;
 

@@ -6,7 +6,7 @@ use fantoccini::key::Key;
 use crate::harness::{Page, visit};
 
 /// Upper bound on the number of tab stops on the page.
-/*>>MAX_TAB_STOPS*/ const STOPS: usize = 80;
+const MAX_TAB_STOPS: usize = 80;
 
 #[tokio::test]
 #[ignore = "with --all"]
@@ -22,23 +22,25 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         ensure!(bar(page).await?.as_ref() == Some(&first));
 
         // Move to the start of the row, along it, and to the adjacent row.
-        let snapshot = page.moment().await?;
+        let snapshot = page.snapshot().await?;
         page.press(&[Key::Home]).await?;
-        let start = another(page, &first).await?;
-        ensure!(start.node() == first.node() && start.from() < first.from(), "{first:?}, {start:?}");
+        let start = wait_for_other_bar(page, &first).await?;
+        ensure!(start.node() == first.node() && start.start_time() < first.start_time(), "{first:?}, {start:?}");
         page.press(&[Key::Right]).await?;
-        let next = another(page, &start).await?;
-        ensure!(next.node() == first.node() && next.from() > start.from(), "{start:?}, {next:?}");
+        let next = wait_for_other_bar(page, &start).await?;
+        ensure!(next.node() == first.node() && next.start_time() > start.start_time(), "{start:?}, {next:?}");
         page.press(&[if first.node() == "w1" { Key::Down } else { Key::Up }]).await?;
-        let adjacent = another(page, &next).await?;
+        let adjacent = wait_for_other_bar(page, &next).await?;
         ensure!(adjacent.node() != next.node(), "{next:?}, {adjacent:?}");
-        ensure!(page.moment().await? == snapshot, "an arrow on a bar moved the time");
+        ensure!(page.snapshot().await? == snapshot, "an arrow on a bar moved the time");
 
         // Enter seeks to the bar's start and shows its task in the inspector, without moving the focus.
         page.press(&[Key::Enter]).await?;
-        let after_seek = page.until("the bar's start", async || Ok(Some(page.moment().await?).filter(|current| *current != snapshot)));
-        ensure!(after_seek.await?.time == adjacent.from(), "{adjacent:?}");
-        page.says("inspector", &[adjacent.task()]).await?;
+        let after_seek = page.wait_for("the bar's start", async || {
+            Ok(Some(page.snapshot().await?).filter(|current| *current != snapshot))
+        });
+        ensure!(after_seek.await?.time == adjacent.start_time(), "{adjacent:?}");
+        page.expect_text("inspector", &[adjacent.task()]).await?;
         ensure!(bar(page).await?.as_ref() == Some(&adjacent), "{:?}", bar(page).await?);
         Ok(())
     })
@@ -56,10 +58,10 @@ async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
         // The selectors are listed in tab order.
         for test_id in ["scenario", "queue-policy", "balance-policy"] {
             tab_to(page, test_id).await?;
-            let before: String = page.ask(VALUE, Vec::new()).await?;
+            let before: String = page.evaluate(VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;
-            let changed = async || Ok((page.ask::<String>(VALUE, Vec::new()).await? != before).then_some(()));
-            page.until(&format!("{test_id} to change"), changed).await?;
+            let changed = async || Ok((page.evaluate::<String>(VALUE, Vec::new()).await? != before).then_some(()));
+            page.wait_for(&format!("{test_id} to change"), changed).await?;
             ensure!(focused(page).await? == test_id, "the focus went from {test_id} to {:?}", focused(page).await?);
         }
         Ok(())
@@ -80,7 +82,7 @@ impl Bar {
         self.0.split([' ', ',']).nth(2).unwrap_or_default()
     }
 
-    /*>>start_time*/ fn from(&self) -> &str {
+    fn start_time(&self) -> &str {
         self.0.rsplit(' ').nth(2).unwrap_or_default()
     }
 }
@@ -90,12 +92,12 @@ async fn bar(page: &Page) -> Result<Option<Bar>> {
     let script = "
         const focused = document.activeElement;
         return focused?.dataset.testid === 'span' ? focused.getAttribute('aria-label') : null";
-    Ok(page.ask::<Option<String>>(script, Vec::new()).await?.map(Bar))
+    Ok(page.evaluate::<Option<String>>(script, Vec::new()).await?.map(Bar))
 }
 
 /// Waits until another bar has the focus.
-/*>>wait_for_other_bar*/ async fn another(page: &Page, previous: &Bar) -> Result<Bar> {
-    page.until("another bar", async || Ok(bar(page).await?.filter(|bar| bar != previous))).await
+async fn wait_for_other_bar(page: &Page, previous: &Bar) -> Result<Bar> {
+    page.wait_for("another bar", async || Ok(bar(page).await?.filter(|bar| bar != previous))).await
 }
 
 async fn bar_by_tab(page: &Page) -> Result<Bar> {
@@ -104,7 +106,7 @@ async fn bar_by_tab(page: &Page) -> Result<Bar> {
 }
 
 async fn tab_to(page: &Page, test_id: &str) -> Result<()> {
-    for _ in 0..STOPS {
+    for _ in 0..MAX_TAB_STOPS {
         page.press(&[Key::Tab]).await?;
         if focused(page).await? == test_id {
             return Ok(());
@@ -114,7 +116,7 @@ async fn tab_to(page: &Page, test_id: &str) -> Result<()> {
 }
 
 async fn focused(page: &Page) -> Result<String> {
-    page.ask("return document.activeElement?.dataset.testid ?? ''", Vec::new()).await
+    page.evaluate("return document.activeElement?.dataset.testid ?? ''", Vec::new()).await
 }
 
 const VALUE: &str = "return document.activeElement.value ?? ''";

@@ -13,7 +13,7 @@ async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
     let script = "
         const funnel = document.querySelector('[data-testid=funnel]');
         return [...(funnel?.querySelectorAll(arguments[0]) ?? [])].map((one) => one.textContent.trim());";
-    page.ask(script, vec![json!(selector)]).await
+    page.evaluate(script, vec![json!(selector)]).await
 }
 
 #[tokio::test]
@@ -26,7 +26,7 @@ async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
         page.scrub(0.9).await?;
         page.click("service-web").await?;
         page.click("container-web-4").await?;
-        page.says("funnel", &["Nodes", "Taints", "Spread", "Chosen", "3 ruled out"]).await?;
+        page.expect_text("funnel", &["Nodes", "Taints", "Spread", "Chosen", "3 ruled out"]).await?;
         let remaining = texts(page, ".funnel-stages b").await?;
         ensure!(remaining == ["5", "4", "2", "2", "1"], "{remaining:?}");
         // The best node comes first, and the scores in its column add up to its total.
@@ -35,14 +35,14 @@ async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
         let script = "
             const rows = [...document.querySelectorAll('[data-testid=funnel-scores] tbody tr')];
             return rows.map((row) => Number(row.cells[1].firstChild.textContent));";
-        let scores: Vec<i64> = page.ask(script, Vec::new()).await?;
+        let scores: Vec<i64> = page.evaluate(script, Vec::new()).await?;
         let totals = texts(page, "tfoot td").await?;
         ensure!(totals[0] == scores.iter().sum::<i64>().to_string(), "{scores:?} {totals:?}");
 
         page.click("service-batch").await?;
         page.click("container-batch-6").await?;
-        page.says("inspector", &["batch-6", "pending", "4 no room now"]).await?;
-        page.says("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"]).await?;
+        page.expect_text("inspector", &["batch-6", "pending", "4 no room now"]).await?;
+        page.expect_text("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"]).await?;
         let remaining = texts(page, ".funnel-stages b").await?;
         ensure!(remaining == ["5", "4", "0", "0", "0"], "{remaining:?}");
         Ok(())
@@ -65,15 +65,18 @@ async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
         open_file(page, "tasks.yaml", TASKS.as_bytes()).await?;
         page.play(false).await?;
         page.scrub(0.2).await?;
-        page.ask::<Option<bool>>("document.querySelector('.central .slots button, .queue button').click()", Vec::new())
-            .await?;
-        page.says(
+        page.evaluate::<Option<bool>>(
+            "document.querySelector('.central .slots button, .queue button').click()",
+            Vec::new(),
+        )
+        .await?;
+        page.expect_text(
             "prospect",
             &["no node can take it now", "cpu: 2 requested, 1 free of 4", "cpu: 2 requested, 0 free of 2"],
         )
         .await?;
         page.scrub(0.95).await?;
-        page.says("inspector", &["three", "was assigned to large", "Chosen"]).await?;
+        page.expect_text("inspector", &["three", "was assigned to large", "Chosen"]).await?;
         ensure!(page.text("prospect").await?.is_none(), "it waits no more");
         Ok(())
     })

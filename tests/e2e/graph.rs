@@ -20,13 +20,13 @@ digraph build {
 
 /// Returns the number of tasks in the graph that are in `state`.
 async fn count(page: &Page, state: &str) -> Result<usize> {
-    page.ask("return document.querySelectorAll(`.vertex.${arguments[0]}`).length", vec![json!(state)]).await
+    page.evaluate("return document.querySelectorAll(`.vertex.${arguments[0]}`).length", vec![json!(state)]).await
 }
 
 /// Returns the state of the task `name`.
 async fn state(page: &Page, name: &str) -> Result<Option<String>> {
     let script = "return document.querySelector(`[data-testid='vertex-${arguments[0]}']`)?.dataset.state ?? null";
-    page.ask(script, vec![json!(name)]).await
+    page.evaluate(script, vec![json!(name)]).await
 }
 
 #[tokio::test]
@@ -35,15 +35,18 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
     visit("a_graph_lights_up", async |page| {
         page.open_and_pause().await?;
         open_file(page, "build.dot", BUILD.as_bytes()).await?;
-        page.says("inspector", &["build"]).await?;
+        page.expect_text("inspector", &["build"]).await?;
         page.play(false).await?;
         // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can run at first.
-        page.says("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"]).await?;
+        page.expect_text("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"]).await?;
         let expect_states = async |time: &str, expected: [&str; 5]| -> Result<()> {
             seek(page, time).await?;
             for (name, expected_state) in ["fetch", "compile", "docs", "link", "test"].iter().zip(expected) {
                 let actual = state(page, name).await?;
-                ensure!(actual.as_deref() == Some(expected_state), "{name} is {actual:?} at {time}, not {expected_state}");
+                ensure!(
+                    actual.as_deref() == Some(expected_state),
+                    "{name} is {actual:?} at {time}, not {expected_state}"
+                );
             }
             Ok(())
         };
@@ -53,9 +56,9 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
 
         // A click or Enter opens the inspector, and the arrow keys move along the edges.
         page.click("vertex-fetch").await?;
-        page.says("inspector", &["fetch", "2 s"]).await?;
+        page.expect_text("inspector", &["fetch", "2 s"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
-        page.says("inspector", &["compile", "3 s"]).await?;
+        page.expect_text("inspector", &["compile", "3 s"]).await?;
         ensure!(count(page, "chosen").await? == 1);
         Ok(())
     })
@@ -98,14 +101,14 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
     visit("a_workflow_from_a_file_runs_to_its_end", async |page| {
         page.open("").await?;
         open_file(page, "search.json", workflow(40).as_bytes()).await?;
-        page.says("inspector", &["search"]).await?;
-        page.says("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"]).await?;
+        page.expect_text("inspector", &["search"]).await?;
+        page.expect_text("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"]).await?;
         page.set_speed("+", "50×").await?;
-        page.says("narration", &["43 of 43 tasks done"]).await?;
+        page.expect_text("narration", &["43 of 43 tasks done"]).await?;
         ensure!(count(page, "done").await? == 43);
         // Every middle task has a processor, so the makespan equals the critical path.
         page.click("vertex-report").await?;
-        page.says("inspector", &["report", "done", "0:10.140"]).await.map(drop)
+        page.expect_text("inspector", &["report", "done", "0:10.140"]).await.map(drop)
     })
     .await
 }
@@ -121,16 +124,16 @@ async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Resul
         }
         dot.push('}');
         open_file(page, "wide.dot", dot.as_bytes()).await?;
-        page.says("graph-says", &["302 tasks", "3 levels"]).await?;
+        page.expect_text("graph-says", &["302 tasks", "3 levels"]).await?;
         page.play(false).await?;
         seek(page, "0:01").await?;
-        page.says("graph-says", &["1 running"]).await?;
+        page.expect_text("graph-says", &["1 running"]).await?;
         ensure!(count(page, "held").await? == 0, "there are no boxes");
         page.click("graph-squares").await?;
-        page.says("inspector", &["middle"]).await?;
+        page.expect_text("inspector", &["middle"]).await?;
         page.set_speed("+", "200×").await?;
         page.play(true).await?;
-        page.says("narration", &["302 of 302 tasks done"]).await.map(drop)
+        page.expect_text("narration", &["302 of 302 tasks done"]).await.map(drop)
     })
     .await
 }

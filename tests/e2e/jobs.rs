@@ -18,27 +18,27 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.client.goto(&format!("{}play/#jobs", page.address)).await?;
         page.click("jobs-clear").await?;
         page.click("job-0-0").await?;
-        let is_default_allowed: bool = page.ask(PASTE, vec![json!("P1 0 8, P2 1 4, P3 2 9, P4 3 5, P5 4 2")]).await?;
+        let is_default_allowed: bool = page.evaluate(PASTE, vec![json!("P1 0 8, P2 1 4, P3 2 9, P4 3 5, P5 4 2")]).await?;
         ensure!(!is_default_allowed, "the browser pasted the text into one cell");
         page.fill("jobs-quantum", "3").await?;
         for (discipline, waiting) in [("fcfs", "11.4"), ("sjf", "8.2"), ("srtf", "6.6"), ("rr", "14.6")] {
-            page.says(&format!("jobs-{discipline}"), &[waiting]).await?;
+            page.expect_text(&format!("jobs-{discipline}"), &[waiting]).await?;
         }
         // The selected discipline is shown above, with its formula.
         page.click("jobs-sjf").await?;
-        page.says("jobs-waiting", &["8.2"]).await?;
-        page.says("jobs-chart", &["(0 + ", ") ÷ 5 ="]).await?;
-        page.says("job-end-2", &["28"]).await?;
+        page.expect_text("jobs-waiting", &["8.2"]).await?;
+        page.expect_text("jobs-chart", &["(0 + ", ") ÷ 5 ="]).await?;
+        page.expect_text("job-end-2", &["28"]).await?;
         let times = "return [...document.querySelectorAll('[data-testid=jobs-sjf] .drawing text')].map(one => one.textContent).filter(text => text >= 0).join(' ')";
-        ensure!(page.ask::<String>(times, Vec::new()).await? == "0 8 10 14 19 28");
+        ensure!(page.evaluate::<String>(times, Vec::new()).await? == "0 8 10 14 19 28");
         // An invalid cell is reported, and the other cells keep their values.
         page.fill("job-4-2", "two").await?;
-        page.says("jobs-hint", &["row 5", "number"]).await?;
+        page.expect_text("jobs-hint", &["row 5", "number"]).await?;
         page.fill("job-4-2", "2").await?;
-        page.says("jobs-waiting", &["8.2"]).await?;
+        page.expect_text("jobs-waiting", &["8.2"]).await?;
 
         // The link opens the same table in another browser.
-        let link = page.until("the address to carry the jobs", async || {
+        let link = page.wait_for("the address to carry the jobs", async || {
             let address = page.client.current_url().await?;
             let shown = link::decode(address.as_str()).is_ok_and(|link| {
                 let [source] = &link.scenario.workload[..] else { return false };
@@ -49,12 +49,12 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         let link = link.await?;
         let other = page.another().await?;
         other.client.goto(link.as_str()).await?;
-        other.says("jobs-waiting", &["8.2"]).await?;
-        other.says("jobs-rr", &["14.6"]).await?;
+        other.expect_text("jobs-waiting", &["8.2"]).await?;
+        other.expect_text("jobs-rr", &["14.6"]).await?;
 
         // The jobs can also be run in the simulator.
         page.click("jobs-watch").await?;
-        page.until("the stage", async || Ok((page.moment().await?.workers.len() == 1).then_some(()))).await
+        page.wait_for("the stage", async || Ok((page.snapshot().await?.workers.len() == 1).then_some(()))).await
     })
     .await
 }
@@ -66,20 +66,21 @@ async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> 
     visit("practice", async |page| {
         page.load("play/#practice=srtf").await?;
         page.click("practice-io").await?;
-        page.says("practice-table", &["(disk"]).await?;
-        let method = Method::Of(Discipline::Srtf);
+        page.expect_text("practice-table", &["(disk"]).await?;
+        let method = Method::Basic(Discipline::Srtf);
         let (reading, io) = read_with_io(&table(1, true, method));
         let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
         let solution = JobSet { jobs, io, settings: Settings::from_link_word("") }.solve(method)?;
-        let slots = solution.as_ref().and_then(Slots::of).map(|slots| slots.jobs).unwrap_or_default();
+        let slots = solution.as_ref().and_then(Slots::from_solution).map(|slots| slots.jobs).unwrap_or_default();
         page.click("fill-c-3").await?;
         page.click("practice-check").await?;
-        page.says("practice-verdict", &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"]).await?;
+        page.expect_text("practice-verdict", &["At 0, P1", "P4 has not arrived", "Ready queue", "least time left"])
+            .await?;
         let keys: String = slots.iter().map(|job| job.map_or(0, |job| job + 1).to_string()).collect();
         page.find("practice-slots").await?.send_keys(&format!("{keys}\n")).await?;
-        page.says("practice-verdict", &["All slots are right"]).await?;
+        page.expect_text("practice-verdict", &["All slots are right"]).await?;
         page.click("practice-next").await?;
-        page.says("practice-table", &["Table 2"]).await.map(drop)
+        page.expect_text("practice-table", &["Table 2"]).await.map(drop)
     })
     .await
 }

@@ -7,39 +7,39 @@ use fantoccini::key::Key;
 
 use crate::{
     harness::{Page, visit},
-    leader::{leader, seats},
+    leader::{control_nodes, leader},
 };
 
 /// Upper bound on the number of tab stops on the page.
-/*>>MAX_TAB_STOPS*/ const STOPS: usize = 110;
+const MAX_TAB_STOPS: usize = 110;
 
 #[tokio::test]
 async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
     visit("keys_alone_lead_to_a_crashed_leader", async |page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         let first = leader(page, None).await?;
         page.press(&[Key::Tab]).await?;
-        let skip = page.focused("skip").await?;
+        let skip = page.expect_focus("skip").await?;
         ensure!(skip.name.contains("stage"), "{skip:?}");
         // The skip link leads to the leader, Enter opens its inspector, and Tab moves on to its actions.
         page.press(&[Key::Enter]).await?;
-        page.focused(&format!("control-{}", first.name)).await?;
+        page.expect_focus(&format!("control-{}", first.name)).await?;
         page.press(&[Key::Enter]).await?;
-        let heading = page.focused("subject").await?;
+        let heading = page.expect_focus("subject").await?;
         ensure!(heading.name == first.name, "{heading:?}");
         page.press(&[Key::Tab]).await?;
-        page.focused("crash").await?;
+        page.expect_focus("crash").await?;
         page.press(&[Key::Enter]).await?;
-        page.until("the crash", async || {
-            let down = |node: &&crate::leader::Seat| node.name == first.name && node.health == "crashed";
-            Ok(seats(page).await?.iter().find(down).map(|_| ()))
+        page.wait_for("the crash", async || {
+            let down = |node: &&crate::leader::ControlNode| node.name == first.name && node.health == "crashed";
+            Ok(control_nodes(page).await?.iter().find(down).map(|_| ()))
         })
         .await?;
         // The crash button has disappeared, but the focus stays in the inspector.
-        page.focused("subject").await?;
+        page.expect_focus("subject").await?;
         let second = leader(page, Some(&first)).await?;
         ensure!(second.name != first.name && second.term > first.term);
-        page.until("the news aloud", async || {
+        page.wait_for("the news aloud", async || {
             let announcement = page.text("aloud").await?.unwrap_or_default();
             Ok(announcement.contains(&format!("{} starts to schedule", second.name)).then_some(()))
         })
@@ -55,8 +55,8 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         page.open("").await?;
         leader(page, None).await?;
         page.type_text("k").await?;
-        page.until("time to stand still", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
-        let snapshot = page.moment().await?;
+        page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+        let snapshot = page.snapshot().await?;
         page.press(&[Key::Tab]).await?;
         page.press(&[Key::Enter]).await?;
 
@@ -66,33 +66,33 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         for key in [Key::Home, Key::Right, Key::Down, Key::Left, Key::Up, Key::Up] {
             page.press(&[key]).await?;
             let focus = page.focus().await?.context("a node has the focus")?;
-            let focus = page.focused(&focus.id).await?;
+            let focus = page.expect_focus(&focus.id).await?;
             ensure!(focus.name.contains("term") || focus.name.contains("leader"), "{focus:?}");
             visited.insert(focus.id);
         }
-        ensure!(visited.len() == seats(page).await?.len(), "arrows met {visited:?} of the ring");
+        ensure!(visited.len() == control_nodes(page).await?.len(), "arrows met {visited:?} of the ring");
 
         // The ring is a single tab stop, and so is the grid of workers.
         page.press(&[Key::Tab]).await?;
-        page.focused("worker-w1").await?;
+        page.expect_focus("worker-w1").await?;
         page.press(&[Key::Right]).await?;
-        page.focused("worker-w2").await?;
+        page.expect_focus("worker-w2").await?;
         page.press(&[Key::End]).await?;
-        let last = page.moment().await?.workers.last().context("there are workers")?.name.clone();
-        page.focused(&format!("worker-{last}")).await?;
+        let last = page.snapshot().await?.workers.last().context("there are workers")?.name.clone();
+        page.expect_focus(&format!("worker-{last}")).await?;
         page.press_with_shift(Key::Tab).await?;
         let back = page.focus().await?.context("a control node has the focus")?;
         ensure!(back.id.starts_with("control-"), "{back:?}");
         page.press(&[Key::Tab]).await?;
-        page.focused(&format!("worker-{last}")).await?;
+        page.expect_focus(&format!("worker-{last}")).await?;
 
         // Enter opens the inspector, and Escape returns the focus to the worker.
         page.press(&[Key::Enter]).await?;
-        page.says("inspector", &[&last, "Crash"]).await?;
-        page.focused("subject").await?;
+        page.expect_text("inspector", &[&last, "Crash"]).await?;
+        page.expect_focus("subject").await?;
         page.press(&[Key::Escape]).await?;
-        page.focused(&format!("worker-{last}")).await?;
-        ensure!(page.moment().await?.time == snapshot.time, "an arrow on a node moved the time");
+        page.expect_focus(&format!("worker-{last}")).await?;
+        ensure!(page.snapshot().await?.time == snapshot.time, "an arrow on a node moved the time");
         Ok(())
     })
     .await
@@ -104,10 +104,10 @@ async fn arrow_keys_step_through_time_after_a_click() -> Result<()> {
     visit("after_a_click_the_arrows_belong_to_time", async |page| {
         page.open_and_pause().await?;
         page.click("worker-w1").await?;
-        let before = page.moment().await?.time;
-        page.until("a step", async || {
+        let before = page.snapshot().await?.time;
+        page.wait_for("a step", async || {
             page.press(&[Key::Right]).await?;
-            Ok((page.moment().await?.time != before).then_some(()))
+            Ok((page.snapshot().await?.time != before).then_some(()))
         })
         .await
     })
@@ -122,7 +122,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         leader(page, None).await?;
         page.type_text("k").await?;
         let mut visited: Vec<String> = Vec::new();
-        for _ in 0..STOPS {
+        for _ in 0..MAX_TAB_STOPS {
             page.press(&[Key::Tab]).await?;
             let Some(focus) = page.focus().await? else { break };
             if visited.first() == Some(&focus.id) {
@@ -138,7 +138,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         {
             ensure!(visited.iter().any(|id| id == expected), "{expected} is not among {visited:?}");
         }
-        ensure!(visited.len() < STOPS, "the tab key does not come round");
+        ensure!(visited.len() < MAX_TAB_STOPS, "the tab key does not come round");
         Ok(())
     })
     .await
@@ -149,7 +149,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
 #[ignore = "with --all"]
 async fn closing_a_dialog_restores_the_focus() -> Result<()> {
     visit("a_sheet_gives_the_focus_back", async |page: &Page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         page.press(&[Key::Tab, Key::Enter]).await?;
         let node = page.focus().await?.context("a node has the focus")?;
         ensure!(node.id.starts_with("control-"), "{node:?}");
@@ -159,8 +159,8 @@ async fn closing_a_dialog_restores_the_focus() -> Result<()> {
             page.type_text(key).await?;
             page.find(sheet).await?;
             page.press(&[Key::Escape]).await?;
-            page.until("no sheet", async || Ok(page.text(sheet).await?.is_none().then_some(()))).await?;
-            page.focused(&node.id).await?;
+            page.wait_for("no sheet", async || Ok(page.text(sheet).await?.is_none().then_some(()))).await?;
+            page.expect_focus(&node.id).await?;
         }
         Ok(())
     })

@@ -5,8 +5,8 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::{
-    accessibility::{axe, look},
-    embed::{Host, figure},
+    accessibility::{axe, check_accessibility},
+    embed::{Host, call_figure},
     harness::{Page, visit},
 };
 
@@ -17,7 +17,7 @@ const data = new DataTransfer();
 data.items.add(new File([arguments[1]], arguments[0]));
 document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
 
-/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 /// Script that records the duration of scripts in every frame that takes more than 50 ms.
 const WATCH_FRAMES: &str = "window.blocked = [];
 new PerformanceObserver((list) => blocked.push(...list.getEntries().flatMap((frame) => frame.scripts.map((it) => it.duration))))
@@ -31,11 +31,11 @@ async fn open(page: &Page, suffix: &str) -> Result<()> {
 
 /// Clicks an element directly. [`Page::click`] would look for some of these IDs in the playground's menu.
 async fn click(page: &Page, id: &str) -> Result<()> {
-    page.until(&format!("{id} to take a click"), async || Ok(page.find(id).await?.click().await.ok())).await
+    page.wait_for(&format!("{id} to take a click"), async || Ok(page.find(id).await?.click().await.ok())).await
 }
 
 async fn count(page: &Page, selector: &str) -> Result<usize> {
-    page.ask("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
+    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
 }
 
 /// Returns the CPU time, in milliseconds, that the page's main thread has spent in scripts.
@@ -46,12 +46,12 @@ async fn script_ms(page: &Page) -> Result<f64> {
 }
 
 /// Checks that the page has no horizontal overflow and no accessibility violations.
-/*>>check_layout_and_accessibility*/ async fn is_sound(page: &Page, description: &str) -> Result<()> {
+async fn check_layout_and_accessibility(page: &Page, description: &str) -> Result<()> {
     let idle = async || Ok((count(page, "[aria-busy='true']").await? == 0).then_some(()));
-    page.until("the picture", idle).await?;
-    ensure!(page.ask::<i32>(WIDER, Vec::new()).await? <= 0, "{description}: it scrolls sideways");
+    page.wait_for("the picture", idle).await?;
+    ensure!(page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await? <= 0, "{description}: it scrolls sideways");
     match axe()? {
-        Some(axe) => look(page, &axe, description).await,
+        Some(axe) => check_accessibility(page, &axe, description).await,
         None => Ok(()),
     }
 }
@@ -62,15 +62,17 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
         open(page, "").await?;
         ensure!(page.client.current_url().await?.fragment() == Some("lock-without-fencing"), "another address");
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
-        is_sound(page, "the lock").await?;
+        check_layout_and_accessibility(page, "the lock").await?;
         page.choose("scenario", "lock-with-fencing").await?;
-        page.until("another verdict", async || Ok((count(page, "#headline .good").await? == 1).then_some(()))).await?;
+        page.wait_for("another verdict", async || Ok((count(page, "#headline .good").await? == 1).then_some(())))
+            .await?;
         page.client.back().await?;
-        page.until("the first verdict", async || Ok((count(page, "#headline .bad").await? == 1).then_some(()))).await?;
+        page.wait_for("the first verdict", async || Ok((count(page, "#headline .bad").await? == 1).then_some(())))
+            .await?;
         click(page, "theme").await?;
         click(page, "language").await?;
-        page.says("headline", &["。"]).await?;
-        is_sound(page, "the lock, dark and in Chinese").await?;
+        page.expect_text("headline", &["。"]).await?;
+        check_layout_and_accessibility(page, "the lock, dark and in Chinese").await?;
         Ok(())
     })
     .await
@@ -81,32 +83,32 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
 async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Result<()> {
     visit("lab_history", async |page| {
         open(page, "").await?;
-        page.ask::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
-        page.says("headline", &["Not linearizable", "<img src=x>"]).await?;
+        page.evaluate::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
+        page.expect_text("headline", &["Not linearizable", "<img src=x>"]).await?;
         ensure!(count(page, "main img, main b").await? == 0, "a name became markup");
 
-        page.ask::<()>("document.querySelector('[data-testid=picture]').focus()", Vec::new()).await?;
+        page.evaluate::<()>("document.querySelector('[data-testid=picture]').focus()", Vec::new()).await?;
         page.press(&[Key::Right]).await?;
-        let first = page.says("picture-sentence", &["<b>A"]).await?;
+        let first = page.expect_text("picture-sentence", &["<b>A"]).await?;
         page.press(&[Key::End]).await?;
-        let last = page.says("picture-sentence", &["<img src=x>"]).await?;
+        let last = page.expect_text("picture-sentence", &["<img src=x>"]).await?;
         ensure!(count(page, ".picture .at").await? == 1, "the stop is not marked");
         click(page, "picture-words").await?;
-        page.says("picture-list", &[&first, &last]).await?;
+        page.expect_text("picture-list", &[&first, &last]).await?;
 
         page.choose("consistency", "sequential").await?;
-        let verdict = page.says("headline", &["Sequentially consistent"]).await?;
+        let verdict = page.expect_text("headline", &["Sequentially consistent"]).await?;
         let address = page.client.current_url().await?;
         page.client.goto("about:blank").await?;
         page.client.goto(address.as_str()).await?;
-        page.says("headline", &[&verdict]).await?;
+        page.expect_text("headline", &[&verdict]).await?;
 
         click(page, "edit").await?;
         page.fill("editor", &STALE.replace("20,30", "soon,30")).await?;
         click(page, "run").await?;
-        page.says("editor-error", &["line 2"]).await?;
-        page.says("wrong-line", &["2"]).await?;
-        is_sound(page, "the editor with an error").await?;
+        page.expect_text("editor-error", &["line 2"]).await?;
+        page.expect_text("wrong-line", &["2"]).await?;
+        check_layout_and_accessibility(page, "the editor with an error").await?;
         Ok(())
     })
     .await
@@ -119,20 +121,20 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
         // A page has 80 events at any width.
         let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
         open(page, "").await?;
-        page.ask::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
-        page.says("picture", &["event-1-"]).await?;
-        page.says("page-status", &["Page 1 of 4"]).await?;
+        page.evaluate::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
+        page.expect_text("picture", &["event-1-"]).await?;
+        page.expect_text("page-status", &["Page 1 of 4"]).await?;
 
-        page.ask::<()>("document.querySelector('[data-testid=next-page]').focus()", Vec::new()).await?;
+        page.evaluate::<()>("document.querySelector('[data-testid=next-page]').focus()", Vec::new()).await?;
         page.press(&[Key::Enter, Key::Enter]).await?;
-        page.says("picture", &["event-200-"]).await?;
-        page.says("page-status", &["Page 3 of 4"]).await?;
+        page.expect_text("picture", &["event-200-"]).await?;
+        page.expect_text("page-status", &["Page 3 of 4"]).await?;
 
         page.fill("page", "4").await?;
         page.press(&[Key::Enter]).await?;
-        page.says("picture", &["event-300-"]).await?;
+        page.expect_text("picture", &["event-300-"]).await?;
         ensure!(count(page, "[data-testid=next-page][aria-disabled=true]").await? == 1, "a page follows the last");
-        is_sound(page, "the last page").await?;
+        check_layout_and_accessibility(page, "the last page").await?;
         Ok(())
     })
     .await
@@ -144,31 +146,31 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
     visit("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
         page.fill("seeds", "1000000000").await?;
-        page.ask::<()>(WATCH_FRAMES, Vec::new()).await?;
+        page.evaluate::<()>(WATCH_FRAMES, Vec::new()).await?;
         page.chromium("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
         let mut cpu_samples = vec![script_ms(page).await?];
         click(page, "hunt").await?;
         let read_progress = "return document.querySelector('#lab progress')?.value ?? 0";
-        page.until("seeds", async || {
+        page.wait_for("seeds", async || {
             cpu_samples.push(script_ms(page).await?);
-            Ok((page.ask::<f64>(read_progress, Vec::new()).await? >= 200.0).then_some(()))
+            Ok((page.evaluate::<f64>(read_progress, Vec::new()).await? >= 200.0).then_some(()))
         })
         .await?;
         click(page, "hunt").await?;
-        page.says("hunt-result", &["Cancelled"]).await?;
-        let blocked: Vec<f64> = page.ask("return blocked", Vec::new()).await?;
+        page.expect_text("hunt-result", &["Cancelled"]).await?;
+        let blocked: Vec<f64> = page.evaluate("return blocked", Vec::new()).await?;
         cpu_samples.push(script_ms(page).await?);
         // Other processes can inflate a script's wall time, so it counts as blocking only if it also used that much CPU time.
         let is_busy = cpu_samples.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 
         page.choose("scenario", "dynamo").await?;
-        page.until("another hunt", async || Ok(page.text("hunt-result").await?.filter(String::is_empty))).await?;
+        page.wait_for("another hunt", async || Ok(page.text("hunt-result").await?.filter(String::is_empty))).await?;
         click(page, "hunt").await?;
-        page.says("hunt-result", &["Found with seed"]).await?;
+        page.expect_text("hunt-result", &["Found with seed"]).await?;
         page.find("back").await?;
-        page.says("headline", &["Not linearizable"]).await?;
-        is_sound(page, "a counterexample").await?;
+        page.expect_text("headline", &["Not linearizable"]).await?;
+        check_layout_and_accessibility(page, "a counterexample").await?;
         click(page, "futures").await?;
         page.find("curve").await?;
         Ok(())
@@ -182,14 +184,14 @@ async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> R
     visit("lab_explore", async |page| {
         open(page, "#two-phase-commit").await?;
         click(page, "explore").await?;
-        page.says("explore-result", &["Every state was visited", "8,832"]).await?;
+        page.expect_text("explore-result", &["Every state was visited", "8,832"]).await?;
         open(page, "#two-phase-commit-hasty").await?;
         click(page, "explore").await?;
         click(page, "counterexample").await?;
         page.find("back").await?;
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
         ensure!(count(page, ".picture [data-stop]").await? > 3, "the counterexample is not drawn");
-        is_sound(page, "a counterexample").await?;
+        check_layout_and_accessibility(page, "a counterexample").await?;
         Ok(())
     })
     .await
@@ -199,19 +201,19 @@ async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> R
 #[ignore = "with --all"]
 async fn a_busy_register_is_drawn_for_a_phone() -> Result<()> {
     visit("lab_phone", async |page| {
-        page.size(390, 800).await?;
+        page.set_viewport(390, 800).await?;
         open(page, "#busy-register").await?;
-        is_sound(page, "390 px").await?;
+        check_layout_and_accessibility(page, "390 px").await?;
         let shrunk = "const svg = document.querySelector('.picture svg');
             return svg.viewBox.baseVal.width - svg.getBoundingClientRect().width";
-        ensure!(page.ask::<f64>(shrunk, Vec::new()).await?.abs() < 1.0, "the picture is drawn for another width");
+        ensure!(page.evaluate::<f64>(shrunk, Vec::new()).await?.abs() < 1.0, "the picture is drawn for another width");
         let picture = page.text("picture").await?;
         click(page, "closer").await?;
-        page.until("a closer look", async || Ok((page.text("picture").await? != picture).then_some(()))).await?;
+        page.wait_for("a closer look", async || Ok((page.text("picture").await? != picture).then_some(()))).await?;
         click(page, "reset").await?;
-        page.until("the first look", async || Ok((page.text("picture").await? == picture).then_some(()))).await?;
-        page.size(320, 640).await?;
-        is_sound(page, "320 px").await?;
+        page.wait_for("the first look", async || Ok((page.text("picture").await? == picture).then_some(()))).await?;
+        page.set_viewport(320, 640).await?;
+        check_layout_and_accessibility(page, "320 px").await?;
         Ok(())
     })
     .await
@@ -227,16 +229,18 @@ async fn the_snippet_and_the_lesson_show_the_laboratorys_figure() -> Result<()> 
         let host = Host::serve("lab", "", &snippet)?;
         page.client.goto(&host.server.address()).await?;
         let is_attached = "return !!document.querySelector('div[data-switchyard]').figure";
-        page.until("the element", async || Ok(page.ask::<bool>(is_attached, Vec::new()).await?.then_some(()))).await?;
-        let state = figure(page, "state()").await?;
+        page.wait_for("the element", async || Ok(page.evaluate::<bool>(is_attached, Vec::new()).await?.then_some(())))
+            .await?;
+        let state = call_figure(page, "state()").await?;
         ensure!(state["value"] == json!({ "holds": false, "headline": headline }), "{state}");
 
         page.client.goto(&format!("{}learn/en/linearizable.html", page.address)).await?;
-        let state = figure(page, "state()").await?;
+        let state = call_figure(page, "state()").await?;
         ensure!(state["value"]["holds"] == json!(false), "{state}");
         let fits = "const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe');
             return Math.abs(frame.contentDocument.querySelector('#lab').offsetHeight - frame.clientHeight) <= 2";
-        page.until("the frame to fit", async || Ok(page.ask::<bool>(fits, Vec::new()).await?.then_some(()))).await?;
+        page.wait_for("the frame to fit", async || Ok(page.evaluate::<bool>(fits, Vec::new()).await?.then_some(())))
+            .await?;
         Ok(())
     })
     .await

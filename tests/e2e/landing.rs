@@ -3,10 +3,10 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit, visit_under};
 
-/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
 
 async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
@@ -23,14 +23,14 @@ async fn the_first_page_reads_without_a_script() -> Result<()> {
             page.load(path).await?;
             let read_text = "return document.querySelector('main').innerText";
             // The driver's own scripts still run.
-            let content = page.ask::<String>(read_text, Vec::new()).await?;
+            let content = page.evaluate::<String>(read_text, Vec::new()).await?;
             let count = content.chars().filter(|ch| ch.is_alphanumeric()).count();
             ensure!(count > 1_000, "{path:?} has {count} letters");
             let stills =
                 "return [...document.querySelectorAll('.still svg')].filter(one => one.checkVisibility()).length";
-            ensure!(page.ask::<usize>(stills, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
+            ensure!(page.evaluate::<usize>(stills, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
             let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility({ visibilityProperty: true })).length";
-            ensure!(page.ask::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");
+            ensure!(page.evaluate::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");
         }
         Ok(())
     })
@@ -45,17 +45,17 @@ async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result
         media(page, &[("prefers-reduced-motion", "reduce")]).await?;
         page.load("").await?;
         let loaded = "return document.readyState === 'complete' && !!customElements.get('switchyard-figure')";
-        page.until("the page", async || Ok(page.ask::<bool>(loaded, Vec::new()).await?.then_some(()))).await?;
+        page.wait_for("the page", async || Ok(page.evaluate::<bool>(loaded, Vec::new()).await?.then_some(()))).await?;
         tokio::time::sleep(std::time::Duration::from_millis(600)).await;
-        ensure!(page.ask::<usize>(frames, Vec::new()).await? == 0, "nothing moves for those who asked for calm");
+        ensure!(page.evaluate::<usize>(frames, Vec::new()).await? == 0, "nothing moves for those who asked for calm");
         media(page, &[]).await?;
         page.load("").await?;
-        page.until("the live figure", async || Ok(page.ask::<bool>(running, Vec::new()).await?.then_some(()))).await?;
+        page.wait_for("the live figure", async || Ok(page.evaluate::<bool>(running, Vec::new()).await?.then_some(()))).await?;
         let time = "const done = arguments[arguments.length - 1];
             document.querySelector('.hero switchyard-figure').state().then(state => done(state.view.now), error => done(null))";
         let now = async || page.client.execute_async(time, Vec::new()).await?.as_str().map(str::to_owned).context("a time");
         let first = now().await?;
-        page.until("time to pass", async || Ok((now().await? != first).then_some(()))).await
+        page.wait_for("time to pass", async || Ok((now().await? != first).then_some(()))).await
     })
     .await
 }
@@ -65,17 +65,18 @@ async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result
 async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> Result<()> {
     visit_under("first_page_leads", "switchyard/", async |page| {
         let wait_for_path = async |expected: &str| {
-            let has_arrived = async || Ok(page.ask::<String>(PATH, Vec::new()).await?.starts_with(expected).then_some(()));
-            page.until(expected, has_arrived).await
+            let has_arrived =
+                async || Ok(page.evaluate::<String>(PATH, Vec::new()).await?.starts_with(expected).then_some(()));
+            page.wait_for(expected, has_arrived).await
         };
         page.open_and_pause().await?;
         page.link().await?;
         let address = page.client.current_url().await?;
         let fragment = address.fragment().unwrap_or_default().to_owned();
-        let snapshot = page.moment().await?;
+        let snapshot = page.snapshot().await?;
         page.load(&format!("#{fragment}")).await?;
         wait_for_path("/switchyard/play/#").await?;
-        page.until("the same moment", async || Ok((page.moment().await? == snapshot).then_some(()))).await?;
+        page.wait_for("the same moment", async || Ok((page.snapshot().await? == snapshot).then_some(()))).await?;
 
         page.load("").await?;
         wait_for_path("/switchyard/").await?;
@@ -86,7 +87,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
         // An explicit choice of language overrides the stored one.
         page.client.execute("document.querySelector('[data-lang]').click()", Vec::new()).await?;
         wait_for_path("/switchyard/").await?;
-        ensure!(page.ask::<String>("return document.documentElement.lang", Vec::new()).await? == "en");
+        ensure!(page.evaluate::<String>("return document.documentElement.lang", Vec::new()).await? == "en");
         page.client.execute("document.querySelector('.go .main').click()", Vec::new()).await?;
         wait_for_path("/switchyard/play/").await
     })
@@ -101,15 +102,15 @@ async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> 
         for (path, scheme) in [("", "light"), ("zh/", "dark")] {
             media(page, &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")]).await?;
             for width in [1440, 1024, 768, 390, 320] {
-                page.size(width, 800).await?;
+                page.set_viewport(width, 800).await?;
                 page.load(path).await?;
-                let overflow = page.ask::<i32>(WIDER, Vec::new()).await?;
+                let overflow = page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await?;
                 ensure!(overflow <= 0, "{path:?} is {overflow} px wider than {width}");
                 if [1440, 320].contains(&width) {
                     page.client
                         .execute("document.querySelectorAll('details').forEach(one => one.open = true)", Vec::new())
                         .await?;
-                    look(page, &axe, &format!("{path:?} in {scheme}, {width} px")).await?;
+                    check_accessibility(page, &axe, &format!("{path:?} in {scheme}, {width} px")).await?;
                 }
             }
         }

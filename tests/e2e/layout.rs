@@ -4,8 +4,8 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use crate::{
-    harness::{Page, few, visit},
-    shots::eventful,
+    harness::{Page, sample_evenly, visit},
+    shots::eventful_link,
 };
 
 const SIZES: [(u32, u32); 6] = [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (390, 844), (320, 640)];
@@ -33,12 +33,12 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
         })";
         for (newcomer, expected) in [(false, "true"), (true, "")] {
             if newcomer {
-                page.as_a_newcomer().await?;
+                page.simulate_first_visit().await?;
             }
             page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch })).await?;
             page.open("").await?;
             let painted: String =
-                page.until("a frame", async || page.ask("return window.painted", vec![]).await).await?;
+                page.wait_for("a frame", async || page.evaluate("return window.painted", vec![]).await).await?;
             ensure!(painted == expected, "{painted:?} is not {expected:?}");
         }
         Ok(())
@@ -49,52 +49,55 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
 async fn every_size(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
     page.chromium("Emulation.setEmulatedMedia", feature).await?;
-    page.open(&format!("#{}", eventful()?)).await?;
-    for (width, height) in few(2, SIZES) {
-        page.size(width, height).await?;
+    page.open(&format!("#{}", eventful_link()?)).await?;
+    for (width, height) in sample_evenly(2, SIZES) {
+        page.set_viewport(width, height).await?;
         page.click("tab-gantt").await?;
         let phone = width < 700;
         if phone {
             page.click("tab-stage").await?;
         }
-        fits(page, "the stage").await?;
+        check_fits_window(page, "the stage").await?;
         for tab in ["queues", "gantt", "metrics", "events", "lanes"] {
             page.click(&format!("tab-{tab}")).await?;
-            fits(page, tab).await?;
+            check_fits_window(page, tab).await?;
         }
         for sheet in ["edit", "help"] {
             page.type_text(if sheet == "edit" { "e" } else { "?" }).await?;
-            page.until(sheet, async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
-            fits(page, sheet).await?;
-            page.type_text("\u{e00c}").await?;
-            page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(())))
+            page.wait_for(sheet, async || Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(())))
                 .await?;
+            check_fits_window(page, sheet).await?;
+            page.type_text("\u{e00c}").await?;
+            page.wait_for("no sheet", async || {
+                Ok((!page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?).then_some(()))
+            })
+            .await?;
         }
         page.type_text("v").await?;
         for tab in ["race-lanes", "race-sweep"] {
             page.click(tab).await?;
-            fits(page, tab).await?;
+            check_fits_window(page, tab).await?;
         }
         page.click("close-race").await?;
-        page.until("the stage", async || Ok(page.text("race-view").await?.is_none().then_some(()))).await?;
+        page.wait_for("the stage", async || Ok(page.text("race-view").await?.is_none().then_some(()))).await?;
         if phone {
             page.click("tab-details").await?;
-            fits(page, "details").await?;
+            check_fits_window(page, "details").await?;
         }
     }
     Ok(())
 }
 
-/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Checks that nothing is wider than the window and that all playback controls are inside it.
-/*>>check_fits_window*/ pub async fn fits(page: &Page, description: &str) -> Result<()> {
-    let problems: Vec<String> = page.ask(FITS, Vec::new()).await?;
+pub async fn check_fits_window(page: &Page, description: &str) -> Result<()> {
+    let problems: Vec<String> = page.evaluate(FIND_OVERFLOW, Vec::new()).await?;
     ensure!(problems.is_empty(), "{description}: {}", problems.join(", "));
     Ok(())
 }
 
-/*>>FIND_OVERFLOW*/ const FITS: &str = r#"
+const FIND_OVERFLOW: &str = r#"
 const found = [];
 const root = document.documentElement;
 if (root.scrollWidth > innerWidth || document.body.scrollWidth > innerWidth) {

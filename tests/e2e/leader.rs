@@ -8,7 +8,7 @@ use serde_json::Value;
 
 /// A control node as displayed in the ring of control nodes.
 #[derive(Clone, Debug, Deserialize)]
-/*>>ControlNode*/ pub struct Seat {
+pub struct ControlNode {
     pub name: String,
     pub role: String,
     pub health: String,
@@ -17,32 +17,32 @@ use serde_json::Value;
 
 /// An interval in the terms panel during which a node had one role.
 #[derive(Clone, Debug, Deserialize)]
-/*>>RoleInterval*/ struct Stretch {
+struct RoleInterval {
     role: String,
     term: u64,
     width: f64,
 }
 
-/*>>READ_CONTROL_NODES*/ const SEATS: &str = r#"
+const READ_CONTROL_NODES: &str = r#"
 return [...document.querySelectorAll("[data-testid=ring] .seat")].map((seat) => ({
   name: seat.dataset.testid.replace("control-", ""), role: seat.dataset.role, health: seat.dataset.health,
   term: Number(seat.dataset.term),
 }));"#;
 
-/*>>READ_INTERVALS*/ const INTERVALS_MAX: &str = r#"
+const READ_INTERVALS: &str = r#"
 return [...document.querySelectorAll("[data-testid=terms] .reign")].map((one) => ({
   role: one.dataset.role, term: Number(one.dataset.term), width: one.getBoundingClientRect().width,
 }));"#;
 
-/*>>control_nodes*/ pub async fn seats(page: &Page) -> Result<Vec<Seat>> {
-    page.ask(SEATS, Vec::new()).await
+pub async fn control_nodes(page: &Page) -> Result<Vec<ControlNode>> {
+    page.evaluate(READ_CONTROL_NODES, Vec::new()).await
 }
 
 /// Waits for a live leader and returns it. If `previous` is given, the leader must be another node in a later term.
-pub async fn leader(page: &Page, previous: Option<&Seat>) -> Result<Seat> {
-    page.until("a leader", async || {
-        let nodes = seats(page).await?;
-        let is_new_leader = |node: &&Seat| {
+pub async fn leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
+    page.wait_for("a leader", async || {
+        let nodes = control_nodes(page).await?;
+        let is_new_leader = |node: &&ControlNode| {
             node.role == "leader"
                 && node.health == "up"
                 && previous.is_none_or(|old| node.name != old.name && node.term > old.term)
@@ -56,11 +56,11 @@ pub async fn leader(page: &Page, previous: Option<&Seat>) -> Result<Seat> {
 #[ignore = "with --all"]
 async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Result<()> {
     visit("the_leader_is_crashed", async |page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         let first = leader(page, None).await?;
         let before = page
-            .until("tasks on their way", async || {
-                let snapshot = page.moment().await?;
+            .wait_for("tasks on their way", async || {
+                let snapshot = page.snapshot().await?;
                 let running = snapshot.workers.iter().filter(|worker| !worker.running.is_empty()).count();
                 Ok((running > 3).then_some(snapshot))
             })
@@ -69,10 +69,10 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
             before.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.waiting)).collect();
 
         page.click(&format!("control-{}", first.name)).await?;
-        page.says("inspector", &[&first.name, "leader", "currentTerm", "commitIndex"]).await?;
+        page.expect_text("inspector", &[&first.name, "leader", "currentTerm", "commitIndex"]).await?;
         page.click("crash").await?;
-        page.until("the crash", async || {
-            let nodes = seats(page).await?;
+        page.wait_for("the crash", async || {
+            let nodes = control_nodes(page).await?;
             Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
         })
         .await?;
@@ -80,7 +80,7 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         page.event(&format!("{} becomes a candidate in term {}", second.name, second.term)).await?;
         page.event(&format!("{} is elected in term {}", second.name, second.term)).await?;
         page.event(&format!("{} starts to schedule as the leader of term {}", second.name, second.term)).await?;
-        page.ask::<()>("document.activeElement.blur()", Vec::new()).await?;
+        page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.set_speed("+", "5×").await?;
         for task in &tasks {
             page.event(&format!("{task} is done, ")).await?;
@@ -91,19 +91,26 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
             let done = page.events(&format!("{task} is done, ")).await?;
             ensure!(done.len() == 1, "{task} was not done once: {done:?}");
         }
-        ensure!(page.moment().await?.count("rejected")? == 0, "a task was turned away");
+        ensure!(page.snapshot().await?.count("rejected")? == 0, "a task was turned away");
 
         page.click("tab-terms").await?;
-        let intervals: Vec<Stretch> = page.ask(INTERVALS_MAX, Vec::<Value>::new()).await?;
-        let leader_interval = |term: u64| intervals.iter().find(move |interval| interval.role == "leader" && interval.term == term);
+        let intervals: Vec<RoleInterval> = page.evaluate(READ_INTERVALS, Vec::<Value>::new()).await?;
+        let leader_interval =
+            |term: u64| intervals.iter().find(move |interval| interval.role == "leader" && interval.term == term);
         let before = leader_interval(first.term).context("the lanes do not show the first leader")?;
         let after = leader_interval(second.term).context("the lanes do not show the second leader")?;
         ensure!(before.width >= 2.0 && after.width >= 2.0, "{intervals:?}");
-        ensure!(intervals.iter().any(|interval| interval.role == "candidate"), "no election in the lanes: {intervals:?}");
-        ensure!(intervals.iter().any(|interval| interval.role == "down"), "the crash is not in the lanes: {intervals:?}");
+        ensure!(
+            intervals.iter().any(|interval| interval.role == "candidate"),
+            "no election in the lanes: {intervals:?}"
+        );
+        ensure!(
+            intervals.iter().any(|interval| interval.role == "down"),
+            "the crash is not in the lanes: {intervals:?}"
+        );
 
         page.click("tab-log").await?;
-        page.says("log", &[&first.name, &second.name]).await?;
+        page.expect_text("log", &[&first.name, &second.name]).await?;
         Ok(())
     })
     .await

@@ -5,7 +5,7 @@ use anyhow::{Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
 /// Script that returns the visible texts that are under 11 px after scaling, or that end in an ellipsis within an SVG.
-/*>>FIND_ILLEGIBLE_TEXT*/ const FAULTS: &str =
+const FIND_ILLEGIBLE_TEXT: &str =
     "const texts = document.evaluate('//*[@id=\"playground\"]//text()[normalize-space()]', document, null, 7);
     return Array.from({ length: texts.snapshotLength }, (_, index) => texts.snapshotItem(index)).flatMap((node) => {
         const [parent, text] = [node.parentElement, node.data.trim()];
@@ -20,18 +20,18 @@ use switchyard::{builtin, clock::Time, link};
 #[ignore = "with --all"]
 async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
     visit("legible", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.open("").await?;
         let mut faults = Vec::new();
         for (width, height) in [(1366, 650), (390, 664)] {
-            page.size(width, height).await?;
+            page.set_viewport(width, height).await?;
             for (key, _) in builtin::SCENARIOS {
                 let scenario = builtin::scenario(key).expect("it is built in");
                 let at = Time(scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
                 let show = "const [link, done] = arguments; location.hash = link;
                     addEventListener('hashchange', () => setTimeout(() => requestAnimationFrame(() => done()), 200), { once: true })";
                 page.client.execute_async(show, vec![link::encode(&scenario, &[], at, None).into()]).await?;
-                let found: Vec<String> = page.ask(FAULTS, Vec::new()).await?;
+                let found: Vec<String> = page.evaluate(FIND_ILLEGIBLE_TEXT, Vec::new()).await?;
                 faults.extend(found.iter().map(|fault| format!("{key} at {width} px: {fault}")));
             }
         }

@@ -4,8 +4,8 @@ use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
 
-use crate::accessibility::{axe, look};
-use crate::harness::{Page, few, visit, visit_under};
+use crate::accessibility::{axe, check_accessibility};
+use crate::harness::{Page, sample_evenly, visit, visit_under};
 
 /// Returns the names of the index page and of every lesson.
 fn pages() -> Vec<&'static str> {
@@ -14,19 +14,19 @@ fn pages() -> Vec<&'static str> {
 }
 
 /// Script prelude that binds `inner` to the document of the first figure's iframe.
-/*>>FIRST_FIGURE_PRELUDE*/ const FIRST: &str =
+const FIRST_FIGURE_PRELUDE: &str =
     "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
 
 /// Script that returns the URLs of all resources that the page has loaded.
 const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
-/*>>HORIZONTAL_OVERFLOW*/ const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+const HORIZONTAL_OVERFLOW: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 
 async fn open(page: &Page, path: &str) -> Result<()> {
     Ok(page.client.goto(&format!("{}learn/{path}", page.address)).await?)
 }
 
 /// Emulates a colour scheme and a reduced-motion preference. The latter decides whether figures start automatically.
-/*>>set_preferences*/ async fn reader(page: &Page, theme: &str, motion: &str) -> Result<()> {
+async fn set_preferences(page: &Page, theme: &str, motion: &str) -> Result<()> {
     let features = [("prefers-color-scheme", theme), ("prefers-reduced-motion", motion)];
     let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
     page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
@@ -38,12 +38,12 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit("axe_on_lessons", async |page| {
         for (folder, scheme) in [("en", "light"), ("zh", "dark")] {
-            reader(page, scheme, "reduce").await?;
+            set_preferences(page, scheme, "reduce").await?;
             for name in pages() {
                 open(page, &format!("{folder}/{name}.html")).await?;
                 let expand_details = "document.querySelectorAll('details').forEach(one => one.open = true)";
                 page.client.execute(expand_details, Vec::new()).await?;
-                look(page, &axe, &format!("{folder}/{name}")).await?;
+                check_accessibility(page, &axe, &format!("{folder}/{name}")).await?;
             }
         }
         Ok(())
@@ -55,14 +55,14 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
 #[ignore = "with --all"]
 async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
     visit("lessons_fit", async |page| {
-        reader(page, "light", "reduce").await?;
-        for name in few(2, pages()) {
+        set_preferences(page, "light", "reduce").await?;
+        for name in sample_evenly(2, pages()) {
             for (width, folder) in [(1440, "en"), (768, "zh"), (390, "en"), (320, "zh")] {
-                page.size(width, 800).await?;
+                page.set_viewport(width, 800).await?;
                 open(page, &format!("{folder}/{name}.html")).await?;
-                let overflow = page.ask::<i32>(WIDER, Vec::new()).await?;
+                let overflow = page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await?;
                 ensure!(overflow <= 0, "{folder}/{name} is {overflow} px wider than {width}");
-                let loaded = page.ask::<Vec<String>>(LOADED, Vec::new()).await?;
+                let loaded = page.evaluate::<Vec<String>>(LOADED, Vec::new()).await?;
                 ensure!(loaded.iter().all(|file| !file.contains(".wasm")), "{folder}/{name} loads {loaded:?}");
             }
         }
@@ -76,13 +76,14 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
 async fn the_first_figure_plays_by_itself_unless_motion_is_unwelcome() -> Result<()> {
     visit("lesson_opens", async |page| {
         page.virtual_clock(100).await?;
-        reader(page, "light", "reduce").await?;
+        set_preferences(page, "light", "reduce").await?;
         open(page, "en/shortest.html").await?;
-        ensure!(!page.ask::<bool>("return !!document.querySelector('[autoplay]')", Vec::new()).await?);
-        reader(page, "light", "no-preference").await?;
+        ensure!(!page.evaluate::<bool>("return !!document.querySelector('[autoplay]')", Vec::new()).await?);
+        set_preferences(page, "light", "no-preference").await?;
         open(page, "en/shortest.html").await?;
-        let plays = format!("{FIRST} return inner?.querySelector('.page')?.dataset.playing === 'true'");
-        page.until("the figure to play", async || Ok(page.ask::<bool>(&plays, Vec::new()).await?.then_some(()))).await
+        let plays = format!("{FIRST_FIGURE_PRELUDE} return inner?.querySelector('.page')?.dataset.playing === 'true'");
+        page.wait_for("the figure to play", async || Ok(page.evaluate::<bool>(&plays, Vec::new()).await?.then_some(())))
+            .await
     })
     .await
 }
@@ -90,44 +91,47 @@ async fn the_first_figure_plays_by_itself_unless_motion_is_unwelcome() -> Result
 #[tokio::test]
 async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
     visit_under("lesson_guess", "switchyard/", async |page| {
-        reader(page, "light", "reduce").await?;
+        set_preferences(page, "light", "reduce").await?;
         open(page, "en/queues.html").await?;
         let shown = "return document.querySelector('[data-slider]').innerText";
-        let before = page.ask::<String>(shown, Vec::new()).await?;
+        let before = page.evaluate::<String>(shown, Vec::new()).await?;
         page.client.find(Locator::Css("[data-slider] [type=range]")).await?.send_keys(&Key::End.to_string()).await?;
-        let after = page.ask::<String>(shown, Vec::new()).await?;
+        let after = page.evaluate::<String>(shown, Vec::new()).await?;
         let last = "return document.querySelector('[data-slider] .variant:last-of-type').checkVisibility()";
-        ensure!(before != after && page.ask::<bool>(last, Vec::new()).await?, "{before}\n{after}");
+        ensure!(before != after && page.evaluate::<bool>(last, Vec::new()).await?, "{before}\n{after}");
 
-        page.holds("the rest to be folded", "!one('.exercise').checkVisibility()").await?;
+        page.wait_for_js("the rest to be folded", "!one('.exercise').checkVisibility()").await?;
         // A question without a figure reveals its answer immediately.
         let guess = "const question = document.querySelector('.question'); question.querySelector('.open')?.remove();
             question.querySelector(`input:not([value='${question.querySelector('details').dataset.right}'])`).click();
             question.querySelector('summary').click()";
         page.client.execute(guess, Vec::new()).await?;
         let guessed = "return document.querySelector('.question').dataset.guessed || ''";
-        let is_marked_wrong = async || Ok((page.ask::<String>(guessed, Vec::new()).await? == "wrong").then_some(()));
-        page.until("the verdict", is_marked_wrong).await?;
+        let is_marked_wrong =
+            async || Ok((page.evaluate::<String>(guessed, Vec::new()).await? == "wrong").then_some(()));
+        page.wait_for("the verdict", is_marked_wrong).await?;
         open(page, "en/queues.html").await?;
-        ensure!(page.ask::<String>(guessed, Vec::new()).await? == "wrong", "the guess is kept");
-        let ticks = page.ask::<usize>("return document.querySelectorAll('.contents .done').length", Vec::new()).await?;
+        ensure!(page.evaluate::<String>(guessed, Vec::new()).await? == "wrong", "the guess is kept");
+        let ticks =
+            page.evaluate::<usize>("return document.querySelectorAll('.contents .done').length", Vec::new()).await?;
         ensure!(ticks == 0, "a guess solves no exercise, and {ticks} lessons are ticked");
         let unfolded = "one('.question').nextElementSibling.checkVisibility()";
-        page.holds("the cross on the guess", &format!("{unfolded} && one('label.guess:not(.right) :checked')")).await?;
+        page.wait_for_js("the cross on the guess", &format!("{unfolded} && one('label.guess:not(.right) :checked')"))
+            .await?;
 
         open(page, "en/log.html").await?;
         page.client.find(Locator::Css(".skip-question")).await?.click().await?;
-        page.holds("what follows a skipped question", unfolded).await?;
+        page.wait_for_js("what follows a skipped question", unfolded).await?;
         open(page, "en/log.html").await?;
-        page.holds("the same after a reload", unfolded).await?;
+        page.wait_for_js("the same after a reload", unfolded).await?;
         open(page, "en/print.html").await?;
-        page.holds(
+        page.wait_for_js(
             "the script of the page for printing",
             "one('.knob [type=range]:disabled') && !one('figure switchyard-figure')",
         )
         .await?;
         open(page, "en/partition.html#words-and-signs").await?;
-        page.holds("the section of an old address", "one('#summary').checkVisibility() && scrollY > 0").await
+        page.wait_for_js("the section of an old address", "one('#summary').checkVisibility() && scrollY > 0").await
     })
     .await
 }
@@ -135,7 +139,7 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
 #[tokio::test]
 async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
     visit("lesson_varies", async |page| {
-        reader(page, "light", "reduce").await?;
+        set_preferences(page, "light", "reduce").await?;
         open(page, "en/turns.html").await?;
         let change_variant = "const [done] = arguments, box = document.querySelector('[data-slider]');
             const figure = box.querySelector('switchyard-figure'), frame = () => figure.shadowRoot.querySelector('iframe');
@@ -147,7 +151,7 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
                 const after = await figure.state();
                 done([first === frame(), before.view.now === after.view.now, before.fingerprint !== after.fingerprint]);
             })";
-        page.holds("the element", "customElements.get('switchyard-figure')").await?;
+        page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
         let checks = page.client.execute_async(change_variant, Vec::new()).await?;
         ensure!(checks == serde_json::json!([true, true, true]), "the same frame, the same moment, another run: {checks}");
         Ok(())
@@ -160,7 +164,7 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
 async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
     visit("lesson_runs_on", async |page| {
         page.virtual_clock(100).await?;
-        reader(page, "light", "reduce").await?;
+        set_preferences(page, "light", "reduce").await?;
         open(page, "en/partition.html").await?;
         let guess = "document.querySelector('.question input[value=\"0\"]').click();
             document.querySelector('.question summary').click()";
@@ -171,14 +175,14 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
             const time = inner?.querySelector('[data-testid=time]')?.textContent ?? '';
             const playing = inner?.querySelector('.page')?.dataset.playing === 'true';
             return [time, playing, question.querySelector('.answer').checkVisibility()]";
-        let state = async || page.ask::<(String, bool, bool)>(read_state, Vec::new()).await;
+        let state = async || page.evaluate::<(String, bool, bool)>(read_state, Vec::new()).await;
 let playing = async || Ok(Some(state().await?).filter(|(_, is_playing, _)| *is_playing));
-let first = page.until("the figure to run", playing).await?;
+let first = page.wait_for("the figure to run", playing).await?;
 let (first_time, _, is_answered) = &first;
 ensure!(!is_answered, "{first:?}");
-page.grant(u32::MAX).await?;
+page.grant_time(u32::MAX).await?;
 let answered = async || Ok(Some(state().await?).filter(|(_, _, is_answered)| *is_answered));
-let last = page.until("the answer", answered).await?;
+let last = page.wait_for("the answer", answered).await?;
 let (last_time, is_playing, _) = &last;
 ensure!(!is_playing, "{first:?} {last:?}");
 ensure!(last_time > first_time, "{first:?} {last:?}");
@@ -193,8 +197,9 @@ async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
     visit("lesson_language", async |page| {
         let wait_for_path = async |path: &str| {
             let script = "return location.pathname";
-            let has_arrived = async || Ok(page.ask::<String>(script, Vec::new()).await?.ends_with(path).then_some(()));
-            page.until(path, has_arrived).await
+            let has_arrived =
+                async || Ok(page.evaluate::<String>(script, Vec::new()).await?.ends_with(path).then_some(()));
+            page.wait_for(path, has_arrived).await
         };
         open(page, "").await?;
         wait_for_path("/learn/en/index.html").await?;

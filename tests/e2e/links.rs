@@ -15,13 +15,13 @@ use url::Url;
 use xtask::{files::files, site};
 
 use crate::harness::{root, scratch};
-use extract::{Said, Use};
+use extract::{FileLinks, LinkKind};
 
 /// The pretend base URL of the site. No link may lead above it.
 const BASE: &str = "https://site.invalid/switchyard/";
 
 /// The links and anchors of every file of the site, by path.
-struct Site(BTreeMap<String, Said>);
+struct Site(BTreeMap<String, FileLinks>);
 
 impl Site {
     fn read(folder: &Path) -> Result<Self> {
@@ -32,18 +32,21 @@ impl Site {
             }
             let name = file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
             let content = fs::read(&file).with_context(|| format!("cannot read {name}"))?;
-            by_path.insert(name.clone(), Said::of(&name, &content).with_context(|| name)?);
+            by_path.insert(name.clone(), FileLinks::parse(&name, &content).with_context(|| name)?);
         }
         Ok(Self(by_path))
     }
 
     /// Resolves and checks `link`, found in the file `from`. Returns its URL if it is external, and an error if it is broken.
-    fn follow(&self, from: &str, link: &str, kind: Use) -> Result<Option<Url>> {
+    fn follow(&self, from: &str, link: &str, kind: LinkKind) -> Result<Option<Url>> {
         ensure!(!link.starts_with('/'), "it begins at the root of the host");
         let target = Url::parse(BASE)?.join(from)?.join(link)?;
-        ensure!(target.host() != Url::parse(BASE)?.host() || target.as_str().starts_with(BASE), "it leads above the site");
+        ensure!(
+            target.host() != Url::parse(BASE)?.host() || target.as_str().starts_with(BASE),
+            "it leads above the site"
+        );
         if !target.as_str().starts_with(BASE) {
-            outside(&target)?;
+            check_external(&target)?;
             return Ok(Some(target));
         }
         let path = target.path().strip_prefix(Url::parse(BASE)?.path()).context("the base is a prefix")?;
@@ -51,22 +54,22 @@ impl Site {
         let name = if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path };
         let folder = format!("{name}/index.html");
         ensure!(!self.0.contains_key(&folder), "it leads to a folder without its slash: a detour at best");
-        if kind == Use::Folder {
+        if kind == LinkKind::Folder {
             return Ok(None);
         }
         let file = self.0.get(&name).context("there is no such file")?;
-        self.arrive(file, &target)?;
+        self.check_fragment(file, &target)?;
         Ok(None)
     }
 
     /// Checks that the fragment and query of `target` are valid for the page `file`.
-    /*>>check_fragment*/ fn arrive(&self, file: &Said, target: &Url) -> Result<()> {
+    fn check_fragment(&self, file: &FileLinks, target: &Url) -> Result<()> {
         let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default()).decode_utf8()?;
         switchyard_script::install();
         match file.program {
             Some(extract::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
             Some(extract::Program::Playground)
-                if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::of_key).is_some() => {}
+                if fragment.strip_prefix("practice=").and_then(switchyard::jobs::Method::from_key).is_some() => {}
             Some(extract::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(extract::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
             Some(extract::Program::Laboratory) if !fragment.is_empty() => {
@@ -110,7 +113,7 @@ impl Site {
 }
 
 /// Checks that an external URL has an allowed scheme and a plausible form.
-/*>>check_external*/ fn outside(target: &Url) -> Result<()> {
+fn check_external(target: &Url) -> Result<()> {
     match target.scheme() {
         "https" | "http" => {
             let host = target.host_str().unwrap_or_default();
@@ -129,7 +132,10 @@ fn no_link_is_dead_under_a_base_path() -> Result<()> {
     ensure!(folder.join("index.html").is_file(), "there is no site to test: `cargo xtask build` makes it");
     let site = Site::read(&folder)?;
     let (dead, external) = site.check();
-    let lines = external.iter().filter(|(target, _)| target.scheme() != "data").map(|(target, from)| format!("{target}  {from}\n"));
+    let lines = external
+        .iter()
+        .filter(|(target, _)| target.scheme() != "data")
+        .map(|(target, from)| format!("{target}  {from}\n"));
     fs::write(scratch()?.join("outside.txt"), lines.collect::<String>())?;
     ensure!(dead.is_empty(), "{} links lead nowhere:\n{}", dead.len(), dead.join("\n"));
     let links: usize = site.0.values().map(|file| file.links.len()).sum();

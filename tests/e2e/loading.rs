@@ -11,10 +11,10 @@ use xtask::{files::files, server::Server, site};
 
 use crate::files::open_file;
 use crate::harness::{Page, copy_under, root, visit, visit_at};
-use crate::leader::{leader, seats};
+use crate::leader::{control_nodes, leader};
 
 /// Script that stalls the wasm download at 40 % until `release` is called, and counts the downloads in the top window.
-/*>>STALL_DOWNLOAD*/ const HOLD: &str = "
+const STALL_DOWNLOAD: &str = "
     const plain = fetch;
     top.held ??= new Promise((go) => (top.release = go));
     fetch = async (address, ...rest) => {
@@ -32,50 +32,54 @@ use crate::leader::{leader, seats};
     }";
 
 /// Waits until the element at `selector` is visible and contains `expected`.
-/*>>wait_for_text*/ async fn shows(page: &Page, selector: &str, expected: &str) -> Result<()> {
+async fn wait_for_text(page: &Page, selector: &str, expected: &str) -> Result<()> {
     let script =
         "const it = document.querySelector(arguments[0]); return it?.checkVisibility() ? it.textContent : null";
-    let read_text = async || page.ask::<Option<String>>(script, vec![json!(selector)]).await;
-    page.until(&format!("{selector} to say {expected:?}"), async || Ok(read_text().await?.filter(|text| text.contains(expected))))
-        .await
-        .map(drop)
+    let read_text = async || page.evaluate::<Option<String>>(script, vec![json!(selector)]).await;
+    page.wait_for(&format!("{selector} to say {expected:?}"), async || {
+        Ok(read_text().await?.filter(|text| text.contains(expected)))
+    })
+    .await
+    .map(drop)
 }
 
 async fn hold_and_load(page: &Page, path: &str) -> Result<()> {
-    page.as_a_newcomer().await?;
-    page.before_pages(HOLD).await?;
+    page.simulate_first_visit().await?;
+    page.add_init_script(STALL_DOWNLOAD).await?;
     page.load(path).await
 }
 
 async fn release(page: &Page) -> Result<()> {
-    page.ask("release()", Vec::new()).await
+    page.evaluate("release()", Vec::new()).await
 }
 
-/*>>wait_for_crash*/ async fn has_crashed(page: &Page) -> Result<()> {
-    let crashed = async || Ok(seats(page).await?.into_iter().find(|node| node.health == "crashed"));
-    page.until("a control node to be down", crashed).await.map(drop)
+async fn wait_for_crash(page: &Page) -> Result<()> {
+    let crashed = async || Ok(control_nodes(page).await?.into_iter().find(|node| node.health == "crashed"));
+    page.wait_for("a control node to be down", crashed).await.map(drop)
 }
 
 #[tokio::test]
 async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click() -> Result<()> {
     visit("loading_click", async |page| {
         hold_and_load(page, "play/").await?;
-        shows(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?).await?;
+        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?)
+            .await?;
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
         let is_partly = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
-        page.until("about 40 %", async || page.ask::<Option<bool>>(is_partly, Vec::new()).await).await?;
+        page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly, Vec::new()).await).await?;
         let still = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
-        page.until("the still", async || page.ask::<Option<u32>>(still, Vec::new()).await).await?;
+        page.wait_for("the still", async || page.evaluate::<Option<u32>>(still, Vec::new()).await).await?;
         page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
-        shows(page, ".waiting .loading", "follows when it runs").await?;
+        wait_for_text(page, ".waiting .loading", "follows when it runs").await?;
         release(page).await?;
-        has_crashed(page).await?;
+        wait_for_crash(page).await?;
         // A second visit downloads nothing.
         let is_cached =
             "return caches.match(new URL(document.querySelector('[data-wasm]').dataset.wasm, location)).then(Boolean)";
-        page.until("the cache", async || Ok(page.ask::<bool>(is_cached, Vec::new()).await?.then_some(()))).await?;
+        page.wait_for("the cache", async || Ok(page.evaluate::<bool>(is_cached, Vec::new()).await?.then_some(())))
+            .await?;
         page.open("").await?;
-        ensure!(page.ask::<Option<u32>>("return window.downloads", Vec::new()).await?.is_none());
+        ensure!(page.evaluate::<Option<u32>>("return window.downloads", Vec::new()).await?.is_none());
         Ok(())
     })
     .await
@@ -85,15 +89,16 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
 #[ignore = "with --all"]
 async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key() -> Result<()> {
     visit("loading_key", async |page| {
-        page.before_pages("localStorage['switchyard.lang'] = 'zh-CN'").await?;
+        page.add_init_script("localStorage['switchyard.lang'] = 'zh-CN'").await?;
         hold_and_load(page, "play/#metastable").await?;
-        shows(page, ".waiting .lead p", scenario_headline(Lang::Zh, "metastable").context("it has one")?).await?;
+        wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::Zh, "metastable").context("it has one")?)
+            .await?;
         let scenario = builtin::scenario("playground").context("it is built in")?;
         page.load(&format!("play/#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
-        shows(page, ".waiting .lead p", "分享").await?;
+        wait_for_text(page, ".waiting .lead p", "分享").await?;
         page.type_text("x").await?;
         release(page).await?;
-        has_crashed(page).await
+        wait_for_crash(page).await
     })
     .await
 }
@@ -105,14 +110,15 @@ async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
         hold_and_load(page, "learn/en/queues.html").await?;
         let start = "window.figures = [...document.querySelectorAll('switchyard-figure')].slice(0, 2);
             figures.forEach((figure) => figure.start())";
-        page.ask::<()>(start, Vec::new()).await?;
+        page.evaluate::<()>(start, Vec::new()).await?;
         let wait =
             "return figures.filter((it) => it.shadowRoot.querySelector('button').textContent.includes('%')).length";
-        page.until("progress", async || Ok((page.ask::<u32>(wait, Vec::new()).await? > 0).then_some(()))).await?;
+        page.wait_for("progress", async || Ok((page.evaluate::<u32>(wait, Vec::new()).await? > 0).then_some(())))
+            .await?;
         release(page).await?;
         let started =
             "return Promise.all(figures.map((figure) => figure.start())).then((all) => [all.length, downloads])";
-        let counts: [u32; 2] = page.ask(started, Vec::new()).await?;
+        let counts: [u32; 2] = page.evaluate(started, Vec::new()).await?;
         ensure!(counts == [2, 1], "figures and downloads: {counts:?}");
         Ok(())
     })
@@ -126,12 +132,12 @@ async fn a_failed_load_offers_retry() -> Result<()> {
         page.chromium("Network.enable", json!({})).await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.load("play/#leader-crash").await?;
-        shows(page, "#failed", "network is down").await?;
+        wait_for_text(page, "#failed", "network is down").await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.client.find(Locator::Css("#failed button")).await?.click().await?;
         leader(page, None).await?;
         ensure!(page.client.current_url().await?.fragment() == Some("leader-crash"));
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -144,7 +150,7 @@ async fn a_host_that_refuses_the_packed_program_sends_the_plain_one() -> Result<
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.lzma2"] })).await?;
         page.load("play/#leader-crash").await?;
         leader(page, None).await?;
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -155,19 +161,21 @@ async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() ->
     let folder = copy_under(&site::dist(&root()?), "deployment", "")?;
     let server = Server::start(&folder, 0)?;
     visit_at("loading_deployment", server.address(), async |page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         page.type_text("x").await?;
-        has_crashed(page).await?;
+        wait_for_crash(page).await?;
         let is_engine = |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-engine-");
         files(&folder)?.iter().filter(is_engine).try_for_each(fs::remove_file)?;
         open_file(page, "graph.dot", b"digraph { a -> b }").await?;
-        page.until("the offer", async || crate::offline::offered(page).await).await?;
-        page.ask::<()>("window.before = true", Vec::new()).await?;
-        crate::offline::press(page, 0).await?;
-        let is_new = async || Ok(page.ask::<bool>("return !window.before", Vec::new()).await.ok().filter(|reloaded| *reloaded));
-        page.until("the reload", is_new).await?;
-        has_crashed(page).await?;
-        page.complaints().await.map(drop)
+        page.wait_for("the offer", async || crate::offline::update_prompt(page).await).await?;
+        page.evaluate::<()>("window.before = true", Vec::new()).await?;
+        crate::offline::press_prompt_button(page, 0).await?;
+        let is_new = async || {
+            Ok(page.evaluate::<bool>("return !window.before", Vec::new()).await.ok().filter(|reloaded| *reloaded))
+        };
+        page.wait_for("the reload", is_new).await?;
+        wait_for_crash(page).await?;
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -180,7 +188,7 @@ async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
         let text =
             "{version: 1, nodes: [{}], policies: {queue: {script: {source: 'fn key(task, now) { task.work }'}}}}";
         let scenario = switchyard::scenario::Scenario::parse(text)?;
-        page.before_pages("XMLHttpRequest = undefined").await?;
+        page.add_init_script("XMLHttpRequest = undefined").await?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time::ZERO, None))).await?;
         page.find("script").await?;
         ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
@@ -198,12 +206,12 @@ const UNTYPED: &str = "
 #[ignore = "with --all"]
 async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
     visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED })).await?;
         page.open("").await?;
         leader(page, None).await?;
         page.click("lead-do").await?;
-        page.says("lead", &["Who leads next?"]).await?;
+        page.expect_text("lead", &["Who leads next?"]).await?;
         Ok(())
     })
     .await

@@ -5,8 +5,8 @@ use serde_json::json;
 use switchyard::clock::Time;
 use switchyard::exercise::Assignment;
 
-use crate::accessibility::{axe, look};
-use crate::exercises::{finished, with_mouse};
+use crate::accessibility::{axe, check_accessibility};
+use crate::exercises::{finish_exercise, with_mouse};
 use crate::harness::{Page, visit};
 
 async fn value(page: &Page, id: &str) -> Result<String> {
@@ -19,11 +19,11 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
         page.open_at("leader-crash", Time(1_000_000)).await?;
         page.click_all(&["menu", "make", "may-crash", "offer-no-leader-and-control.offices->=-1"]).await?;
         page.click("offer-exactly-1-leader").await?;
-        page.says("make-finding", &["Doing nothing solves this"]).await?;
+        page.expect_text("make-finding", &["Doing nothing solves this"]).await?;
         page.click("make-script").await?;
-        page.says("make-finding", &["Doing nothing does not"]).await?;
+        page.expect_text("make-finding", &["Doing nothing does not"]).await?;
         if let Some(axe) = axe()? {
-            look(page, &axe, "the maker").await?;
+            check_accessibility(page, &axe, "the maker").await?;
         }
         let link = value(page, "make-link").await?;
 
@@ -31,16 +31,16 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
         student.client.goto(&link).await?;
         with_mouse(&student, &["3s", "control-n3", "do-crash"]).await?;
         ensure!(student.text("code").await?.is_none(), "the election is still to be seen");
-        let code = finished(&student).await?;
+        let code = finish_exercise(&student).await?;
         let solved = Assignment::parse(&link).map_err(Error::msg)?.verify(&code)?;
         ensure!(solved.inputs.len() == 1, "{:?}", solved.inputs);
         println!("switchyard verify-code '{code}' --exercise '{link}'");
 
         page.load("embed/guide/en/class.html").await?;
         page.fill("class-text", &format!("Student 1\t{code}")).await?;
-        page.ask::<()>("document.querySelector('[name=links]').value = arguments[0]", vec![json!(link)]).await?;
+        page.evaluate::<()>("document.querySelector('[name=links]').value = arguments[0]", vec![json!(link)]).await?;
         page.click("class-check").await?;
-        page.says("class-status", &["Valid codes: 1 of 1"]).await.map(drop)
+        page.expect_text("class-status", &["Valid codes: 1 of 1"]).await.map(drop)
     })
     .await
 }
@@ -52,7 +52,7 @@ async fn a_prediction_is_asked_at_the_moment_on_the_screen_and_answered_by_the_r
         page.open_at("leader-crash", Time(5_000_000)).await?;
         page.click_all(&["menu", "make", "make-prediction", "offer-two-leaders"]).await?;
         page.click_all(&["offer-no-leader-and-control.offices->=-1", "make-try", "guess-0"]).await?;
-        page.says("guess-answer", &["Not this time.", "0:06.000", "loses its leader"]).await.map(drop)
+        page.expect_text("guess-answer", &["Not this time.", "0:06.000", "loses its leader"]).await.map(drop)
     })
     .await
 }
@@ -67,7 +67,7 @@ async fn a_figure_takes_an_exercise_from_the_address_of_its_file() -> Result<()>
             const figure = document.createElement('switchyard-figure'); figure.setAttribute('exercise', './mine.yaml');
             document.body.prepend(figure); await figure.start();
             return figure.shadowRoot.querySelector('iframe').contentDocument.querySelector('.task').innerText";
-        let shown: String = page.ask(&format!("return (async () => {{ {start} }})()"), vec![json!(file)]).await?;
+        let shown: String = page.evaluate(&format!("return (async () => {{ {start} }})()"), vec![json!(file)]).await?;
         ensure!(shown.contains("Fill the queue.") && shown.contains("queue of server >= 10"), "{shown}");
         Ok(())
     })

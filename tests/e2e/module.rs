@@ -12,7 +12,7 @@ use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
 use switchyard_bundle::module::FOLDER;
 use xtask::{scope::needed, site, step::on_path, tools};
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
 
 /// Scenarios that together cover every part of the simulator.
@@ -187,36 +187,37 @@ async fn session_seeks_and_branches_and_throws_descriptive_errors() -> Result<()
 async fn example_page_crashes_the_leader_and_logs_the_election() -> Result<()> {
     visit_under("module_example", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
-        leads(page, "leads term 1.").await?;
+        wait_for_leader_text(page, "leads term 1.").await?;
         let axe = axe()?;
         if let Some(axe) = &axe {
-            look(page, axe, "the example").await?;
+            check_accessibility(page, axe, "the example").await?;
         }
         press(page, "crash").await?;
-        leads(page, "leads term 2.").await?;
-        let log: Vec<String> =
-            page.ask("return [...document.querySelectorAll('li')].map((line) => line.textContent)", vec![]).await?;
+        wait_for_leader_text(page, "leads term 2.").await?;
+        let log: Vec<String> = page
+            .evaluate("return [...document.querySelectorAll('li')].map((line) => line.textContent)", vec![])
+            .await?;
         let granted = log.iter().filter(|line| line.contains(" votes for ")).count();
         ensure!(granted >= 6 && log.last().is_some_and(|line| line.contains(" of 5 votes")), "{log:?}");
         press(page, "crash").await?;
         press(page, "crash").await?;
-        leads(page, "No leader").await?;
+        wait_for_leader_text(page, "No leader").await?;
         press(page, "restart").await?;
-        leads(page, "leads term").await
+        wait_for_leader_text(page, "leads term").await
     })
     .await
 }
 
-/*>>wait_for_leader_text*/ async fn leads(page: &Page, expected: &str) -> Result<()> {
+async fn wait_for_leader_text(page: &Page, expected: &str) -> Result<()> {
     let has_text = async || {
-        let text: String = page.ask("return document.querySelector('#leader').textContent", vec![]).await?;
+        let text: String = page.evaluate("return document.querySelector('#leader').textContent", vec![]).await?;
         Ok(text.contains(expected).then_some(()))
     };
-    page.until(expected, has_text).await
+    page.wait_for(expected, has_text).await
 }
 
 async fn press(page: &Page, id: &str) -> Result<()> {
-    page.ask(&format!("document.querySelector('#{id}').click()"), vec![]).await
+    page.evaluate(&format!("document.querySelector('#{id}').click()"), vec![]).await
 }
 
 /// Returns the folder of the built module.
@@ -323,13 +324,13 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
     ];
     let _server = Background::start(Command::new("node").args(serve).current_dir(&project))?;
     visit_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
-        page.until("the dev server", async || Ok(page.client.goto(&page.address).await.ok())).await?;
+        page.wait_for("the dev server", async || Ok(page.client.goto(&page.address).await.ok())).await?;
         let title = async || Ok(page.client.title().await.ok().filter(|title| title.len() == 16));
-        let title = page.until("the run", title).await?;
+        let title = page.wait_for("the run", title).await?;
         let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
         ensure!(expected.contains(&format!("leader-crash {title} ")), "{title}");
         // Discard the console errors from before the server started and from its own reloads.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -373,8 +374,12 @@ fn module_api_matches_the_golden_declarations() -> Result<()> {
     let types_start = lines.windows(types.len()).position(|window| window == types);
     let types_start = types_start.context("the types are not those of web/module/types.d.ts")?;
     let is_outside_types = |number: &usize| !(types_start..types_start + types.len()).contains(number);
-    let calls: String =
-        declared.lines().enumerate().filter(|(number, _)| is_outside_types(number)).map(|(_, line)| format!("{line}\n")).collect();
+    let calls: String = declared
+        .lines()
+        .enumerate()
+        .filter(|(number, _)| is_outside_types(number))
+        .map(|(_, line)| format!("{line}\n"))
+        .collect();
     ensure!(!calls.contains(": any"), "something is of no type");
     let golden = root()?.join("tests/golden/module.d.ts");
     if std::env::var_os("BLESS").is_some() {

@@ -4,20 +4,20 @@ use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::files::open_file;
-use crate::harness::{Page, few, visit, visit_under};
+use crate::harness::{Page, sample_evenly, visit, visit_under};
 
 /// A page of each kind.
 const PAGES: [&str; 7] =
     ["play/", "", "lab/", "manual/en/fields.html", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
 
 /// Waits until `script` returns a string that contains `expected`.
-/*>>wait_for_result*/ async fn gives(page: &Page, script: &str, expected: &str) -> Result<()> {
+async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()> {
     let mut last = String::new();
-    let found = page.until(expected, async || {
+    let found = page.wait_for(expected, async || {
         // Ignore errors, because scripts fail while the browser navigates.
-        last = page.ask::<Option<String>>(script, Vec::new()).await.ok().flatten().unwrap_or_default();
+        last = page.evaluate::<Option<String>>(script, Vec::new()).await.ok().flatten().unwrap_or_default();
         Ok(last.contains(expected).then_some(()))
     });
     found.await.map_err(|error| error.context(format!("{script} gave {last:?}")))
@@ -25,15 +25,15 @@ const PAGES: [&str; 7] =
 
 /// Searches for `query` from the header, and waits until the first result links to `first`. The dialog stays open.
 pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
-    if !page.ask::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
-        gives(page, "return String('searchable' in document.documentElement.dataset)", "true").await?;
+    if !page.evaluate::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
+        wait_for_result(page, "return String('searchable' in document.documentElement.dataset)", "true").await?;
         page.click("search").await?;
-        gives(page, "return document.activeElement.type", "search").await?;
+        wait_for_result(page, "return document.activeElement.type", "search").await?;
     }
     let typed = "const field = document.querySelector('.search input'); field.value = arguments[0];
         document.querySelector('.search ol').replaceChildren(); field.dispatchEvent(new Event('input'))";
     page.client.execute(typed, vec![json!(query)]).await?;
-    gives(page, "return document.querySelector('.search a')?.href", first).await
+    wait_for_result(page, "return document.querySelector('.search a')?.href", first).await
 }
 
 #[tokio::test]
@@ -43,7 +43,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         page.load("scenarios/en/").await?;
         page.client.find(fantoccini::Locator::Id("filter")).await?.send_keys("ketama ring").await?;
         let shown = "return `(${[...document.querySelectorAll('.cards h3 a')].filter((it) => it.checkVisibility()).map((it) => it.hash)})`";
-        gives(page, shown, "(#sessions-ketama)").await?;
+        wait_for_result(page, shown, "(#sessions-ketama)").await?;
         for (query, first) in [
             ("raft", "reference/en/consensus-raft.html"),
             ("paxos", "reference/en/consensus-paxos.html"),
@@ -60,14 +60,14 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
             search(page, query, first).await?;
         }
         page.press(&[Key::Enter]).await?;
-        gives(page, "return document.querySelector('.kube-head')?.id", "cluster").await?;
+        wait_for_result(page, "return document.querySelector('.kube-head')?.id", "cluster").await?;
 
         page.press_with_control('k').await?;
-        page.focused("palette-words").await?;
+        page.expect_focus("palette-words").await?;
         page.type_text("zab").await?;
-        page.says("entry", &["Reference", "Zab"]).await?;
+        page.expect_text("entry", &["Reference", "Zab"]).await?;
         page.press(&[Key::Enter]).await?;
-        gives(page, "return location.href", "consensus-zab.html").await
+        wait_for_result(page, "return location.href", "consensus-zab.html").await
     })
     .await
 }
@@ -77,16 +77,21 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
     visit("gallery", async |page| {
         page.load("scenarios/en/").await?;
         let cards = page
-            .ask::<usize>(
+            .evaluate::<usize>(
                 "return new Set([...document.querySelectorAll('.cards h3 a')].map(one => one.href)).size",
                 Vec::new(),
             )
             .await?;
         let scenario_count = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
         ensure!(cards == scenario_count, "{cards} of {scenario_count} have a card");
-        gives(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
+        wait_for_result(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
         page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
-        gives(page, "return document.querySelector('.lead switchyard-related a')?.href", "learn/en/shortest.html").await
+        wait_for_result(
+            page,
+            "return document.querySelector('.lead switchyard-related a')?.href",
+            "learn/en/shortest.html",
+        )
+        .await
     })
     .await
 }
@@ -95,23 +100,23 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
 #[ignore = "with --all"]
 async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<()> {
     visit_under("field_links", "switchyard/", async |page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         open_file(page, "wrong.yaml", b"version: 1\nnodes: [{count: many}]").await?;
-        page.says("error-field", &["nodes.0.count"]).await?;
+        page.expect_text("error-field", &["nodes.0.count"]).await?;
         page.click("dismiss").await?;
         page.click("edit").await?;
         page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]\npolicies: {queue: {round_robin: {quantum: 1s")
             .await?;
-        page.says("caret-field", &["policies.queue.round_robin.quantum"]).await?;
+        page.expect_text("caret-field", &["policies.queue.round_robin.quantum"]).await?;
         let address = |name| format!("return document.querySelector('[data-testid={name}]').href");
-        let caret: String = page.ask(&address("caret-field"), Vec::new()).await?;
+        let caret: String = page.evaluate(&address("caret-field"), Vec::new()).await?;
         page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]").await?;
-        page.says("error-field", &["nodes.0.cpu"]).await?;
-        let error: String = page.ask(&address("error-field"), Vec::new()).await?;
+        page.expect_text("error-field", &["nodes.0.cpu"]).await?;
+        let error: String = page.evaluate(&address("error-field"), Vec::new()).await?;
         page.client.goto(&error).await?;
-        gives(page, "return document.querySelector('.field:target')?.id", "NodeSpec.cpu").await?;
+        wait_for_result(page, "return document.querySelector('.field:target')?.id", "NodeSpec.cpu").await?;
         page.client.goto(&caret).await?;
-        gives(page, "return location.href", "reference/en/queue-round_robin.html").await
+        wait_for_result(page, "return location.href", "reference/en/queue-round_robin.html").await
     })
     .await
 }
@@ -120,13 +125,13 @@ async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<
 #[ignore = "with --all"]
 async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
     visit_under("handover", "switchyard/", async |page| {
-        page.open_calm().await?;
-        gives(page, "return typeof switchyardSite", "object").await?;
+        page.open_without_faults().await?;
+        wait_for_result(page, "return typeof switchyardSite", "object").await?;
         let history = "client,operation,key,value,called,answered\nA,write,x,1,0,1\nB,read,x,2,2,3\n";
         open_file(page, "handed.csv", history.as_bytes()).await?;
-        gives(page, "return document.querySelector('#headline')?.textContent", "Not linearizable").await?;
+        wait_for_result(page, "return document.querySelector('#headline')?.textContent", "Not linearizable").await?;
         open_file(page, "handed.dot", b"digraph { fetch -> build }").await?;
-        gives(page, "return document.querySelector('.chooser')?.innerText", "handed.dot").await?;
+        wait_for_result(page, "return document.querySelector('.chooser')?.innerText", "handed.dot").await?;
         ensure!(page.client.current_url().await?.query().is_none(), "the address would ask for the file again");
         Ok(())
     })
@@ -138,16 +143,17 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
 async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
     let axe = axe()?;
     visit("header", async |page| {
-        page.size(320, 700).await?;
-        for path in few(3, PAGES) {
+        page.set_viewport(320, 700).await?;
+        for path in sample_evenly(3, PAGES) {
             page.load(path).await?;
             page.click("places").await?;
             let links = "return [...document.querySelectorAll('.places details a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
-            gives(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, Manual, For teachers").await?;
+            wait_for_result(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, Manual, For teachers")
+                .await?;
             search(page, "raft", "consensus-raft").await?;
             if let Some(axe) = &axe {
-                look(page, axe, &format!("the search on {path:?}")).await?;
+                check_accessibility(page, axe, &format!("the search on {path:?}")).await?;
             }
         }
         Ok(())
@@ -161,9 +167,9 @@ async fn axe_finds_nothing_in_the_gallery() -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit("gallery_axe", async |page| {
         for (width, path) in [(1440, "scenarios/en/"), (320, "scenarios/zh/")] {
-            page.size(width, 800).await?;
+            page.set_viewport(width, 800).await?;
             page.load(path).await?;
-            look(page, &axe, path).await?;
+            check_accessibility(page, &axe, path).await?;
         }
         Ok(())
     })

@@ -1,7 +1,7 @@
 //! Tests a new visitor's first ninety seconds: one headline, one button, an election slow enough to follow, and a summary of the outcome.
 
-use crate::harness::{Page, few, visit};
-use crate::leader::{leader, seats};
+use crate::harness::{Page, sample_evenly, visit};
+use crate::leader::{control_nodes, leader};
 use anyhow::{Result, ensure};
 
 /// Time on the page's clock between two polls.
@@ -25,7 +25,7 @@ async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> R
             return Ok(elapsed_ms);
         }
         ensure!(elapsed_ms < timeout_ms, "after {elapsed_ms} ms {id} says {text:?}, and not {words:?}");
-        page.pass(STEP_MS).await?;
+        page.advance_time(STEP_MS).await?;
         elapsed_ms += STEP_MS;
     }
 }
@@ -33,31 +33,31 @@ async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> R
 #[tokio::test]
 async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Result<()> {
     visit("one_click_crashes_the_leader", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         // Measure the election on a virtual clock, because a busy machine would inflate real time.
         page.virtual_clock(50).await?;
-        for (width, height) in few(2, [(1440, 900), (768, 1024), (390, 844)]) {
-            page.size(width, height).await?;
+        for (width, height) in sample_evenly(2, [(1440, 900), (768, 1024), (390, 844)]) {
+            page.set_viewport(width, height).await?;
             page.open("").await?;
-            page.pass(2_000).await?;
+            page.advance_time(2_000).await?;
             let first = leader(page, None).await?;
             let parts = ["lead", "lead-do", "ring", "narration", "play"].map(Into::into);
-            ensure!(page.ask::<bool>(IN_SIGHT, parts.to_vec()).await?, "{width} px: something is out of sight");
+            ensure!(page.evaluate::<bool>(IN_SIGHT, parts.to_vec()).await?, "{width} px: something is out of sight");
             pass_until(page, "narration", &[&first.name, "leads"], CAPTION_MS).await?;
 
             let top = async || anyhow::Ok(page.find("lead-do").await?.rectangle().await?.1);
             let before = top().await?;
             page.click("lead-do").await?;
-            page.pass(STEP_MS).await?;
-            page.says("lead", &["Who leads next?"]).await?;
+            page.advance_time(STEP_MS).await?;
+            page.expect_text("lead", &["Who leads next?"]).await?;
             ensure!((top().await? - before).abs() < 2.0, "{width} px: the button moved under the finger");
-            let slow = page.says("speed", &["1/"]).await?;
+            let slow = page.expect_text("speed", &["1/"]).await?;
             let elapsed_ms = STEP_MS + pass_until(page, "lead", &["no task was lost"], 29_000).await?;
             ensure!(elapsed_ms > 1_000, "{elapsed_ms} ms at {slow}");
             let second = leader(page, Some(&first)).await?;
             pass_until(page, "narration", &[&second.name, "leads", "voted for it"], CAPTION_MS).await?;
-            page.says("lead", &[&second.name, "no task was lost"]).await?;
-            ensure!(seats(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
+            page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
+            ensure!(control_nodes(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
         }
         Ok(())
     })

@@ -12,7 +12,7 @@ use crate::harness::{Page, copy_under, root, visit_at};
 
 const BASE: &str = "switchyard/";
 /// Script that returns, for each cached version, its number of files and whether they include those that the tests read.
-/*>>READ_CACHES*/ const KEPT: &str = "const done = arguments[0]; (async () => {
+const READ_CACHES: &str = "const done = arguments[0]; (async () => {
   const counts = [];
   for (const name of (await caches.keys()).filter((name) => name.startsWith('switchyard '))) {
     const kept = (await (await caches.open(name)).keys()).map((one) => one.url);
@@ -31,15 +31,15 @@ struct Host {
 }
 
 impl Host {
-    /*>>new*/ fn of_the_site(name: &str) -> Result<Self> {
+    fn new(name: &str) -> Result<Self> {
         let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
-        Ok(Self { server: Server::hosting(&folder, 0)?, folder })
+        Ok(Self { server: Server::static_host(&folder, 0)?, folder })
     }
 
     /// Creates a host that redirects page URLs to shorter ones.
     fn with_short_names(name: &str) -> Result<Self> {
         let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
-        Ok(Self { server: Server::shortening(&folder, 0)?, folder })
+        Ok(Self { server: Server::with_clean_urls(&folder, 0)?, folder })
     }
 
     fn address(&self) -> String {
@@ -58,17 +58,20 @@ impl Host {
 
 /// Returns, for each cached version, its number of files and whether they include those that the tests read.
 async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
-    Ok(serde_json::from_value(page.client.execute_async(KEPT, Vec::new()).await?)?)
+    Ok(serde_json::from_value(page.client.execute_async(READ_CACHES, Vec::new()).await?)?)
 }
 
 /// Requests the whole site, as installing the app does, and waits until exactly one version is cached and has stopped growing. Returns the number of cached files.
-/*>>cache_whole_site*/ async fn kept(page: &Page) -> Result<usize> {
+async fn cache_whole_site(page: &Page) -> Result<usize> {
     let mut before = 0;
-    page.until("the site in the browser", async || {
-        page.ask::<()>("dispatchEvent(new Event('appinstalled'))", Vec::new()).await?;
+    page.wait_for("the site in the browser", async || {
+        page.evaluate::<()>("dispatchEvent(new Event('appinstalled'))", Vec::new()).await?;
         let counts = versions(page).await?;
         sleep(Duration::from_millis(700)).await;
-        let count = counts.last().filter(|(_, has_test_files)| *has_test_files && counts.len() == 1).map_or(0, |(count, _)| *count);
+        let count = counts
+            .last()
+            .filter(|(_, has_test_files)| *has_test_files && counts.len() == 1)
+            .map_or(0, |(count, _)| *count);
         let is_stable = count > 0 && std::mem::replace(&mut before, count) == count;
         Ok(is_stable.then_some(count))
     })
@@ -76,34 +79,35 @@ async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
 }
 
 /// Returns the text of the update prompt, if one is shown.
-/*>>update_prompt*/ pub async fn offered(page: &Page) -> Result<Option<String>> {
+pub async fn update_prompt(page: &Page) -> Result<Option<String>> {
     let script = "return document.querySelector('.new-version:not([hidden])')?.shadowRoot.querySelector('span').textContent ?? null";
-    page.ask(script, Vec::new()).await
+    page.evaluate(script, Vec::new()).await
 }
 
-/*>>press_prompt_button*/ pub async fn press(page: &Page, button: usize) -> Result<()> {
+pub async fn press_prompt_button(page: &Page, button: usize) -> Result<()> {
     let script = "document.querySelector('.new-version').shadowRoot.querySelectorAll('button')[arguments[0]].click()";
     page.client.execute(script, vec![json!(button)]).await?;
     Ok(())
 }
 
 async fn title(page: &Page) -> Result<String> {
-    page.ask("return document.querySelector('main h1').textContent", Vec::new()).await
+    page.evaluate("return document.querySelector('main h1').textContent", Vec::new()).await
 }
 
 #[tokio::test]
 async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -> Result<()> {
-    let host = Host::of_the_site("visited")?;
+    let host = Host::new("visited")?;
     visit_at("offline_visited", host.address(), async |page| {
         // Disable the long timer after which the rest of the site would be cached.
-        page.before_pages(
+        page.add_init_script(
             "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
         )
         .await?;
         let wait_until_cached = async |path: &str| {
             let script = "return caches.match(arguments[0]).then(Boolean)";
-            let is_cached = async || page.ask::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
-            page.until(path, async || Ok(is_cached().await?.then_some(()))).await
+            let is_cached =
+                async || page.evaluate::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
+            page.wait_for(path, async || Ok(is_cached().await?.then_some(()))).await
         };
         page.open("").await?;
         wait_until_cached("play/index.html").await?;
@@ -117,7 +121,7 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
         ensure!(title(page).await? != "Offline");
         page.load("learn/en/once.html").await?;
         ensure!(title(page).await? == "Offline");
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -125,11 +129,12 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
 #[tokio::test]
 #[ignore = "with --all"]
 async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
-    let host = Host::of_the_site("idle")?;
+    let host = Host::new("idle")?;
     visit_at("offline_idle", host.address(), async |page| {
         page.load("learn/en/queues.html").await?;
         let script = "return caches.match('once.html').then(Boolean)";
-        page.until("another lesson", async || Ok(page.ask::<bool>(script, Vec::new()).await?.then_some(()))).await
+        page.wait_for("another lesson", async || Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(())))
+            .await
     })
     .await
 }
@@ -137,10 +142,10 @@ async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Result<()> {
-    let host = Host::of_the_site("reload")?;
+    let host = Host::new("reload")?;
     visit_at("offline_reload", host.address(), async |page| {
         page.open("").await?;
-        let count = kept(page).await?;
+        let count = cache_whole_site(page).await?;
         ensure!(count > 60, "only {count} files are kept");
         let errors = page.chromium("Page.getInstallabilityErrors", json!({})).await?;
         ensure!(errors["installabilityErrors"] == json!([]), "it cannot be installed: {errors}");
@@ -151,17 +156,18 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         for address in ["play/", "play", "play/?from=home"] {
             page.client.goto("about:blank").await?;
             page.client.goto(&format!("{}{address}", page.address)).await?;
-            page.until("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+            page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
         }
         page.play(true).await?;
-        let before = page.moment().await?.seconds();
-        page.until("time to pass", async || Ok((page.moment().await?.seconds() > before + 0.5).then_some(()))).await?;
+        let before = page.snapshot().await?.seconds();
+        page.wait_for("time to pass", async || Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(())))
+            .await?;
         // Another language and a panel also load offline.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         page.open("").await?;
         page.click("tab-gantt").await?;
-        page.until("the chart", async || {
-            Ok(page.ask::<bool>("return !!document.querySelector('.gantt')", Vec::new()).await?.then_some(()))
+        page.wait_for("the chart", async || {
+            Ok(page.evaluate::<bool>("return !!document.querySelector('.gantt')", Vec::new()).await?.then_some(()))
         })
         .await?;
 
@@ -172,11 +178,14 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
         page.client.goto(&format!("{}lab/", page.address)).await?;
-        let text: String = page.ask("return document.body.innerText", Vec::new()).await?;
+        let text: String = page.evaluate("return document.body.innerText", Vec::new()).await?;
         ensure!(text.contains("not saved yet"), "a page that was never visited says {text:?}");
         // The only console errors allowed are about the unreachable host.
-        let console_errors = page.complaints().await?;
-        ensure!(console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{console_errors:?}");
+        let console_errors = page.console_problems().await?;
+        ensure!(
+            console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
+            "{console_errors:?}"
+        );
         Ok(())
     })
     .await
@@ -188,17 +197,20 @@ async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
     let host = Host::with_short_names("redirects")?;
     visit_at("offline_redirects", host.address(), async |page| {
         page.open("").await?;
-        kept(page).await?;
+        cache_whole_site(page).await?;
         drop(host);
         page.client.goto("about:blank").await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
-        page.until("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
         for name in ["queues", "queues.html"] {
             page.client.goto(&format!("{}learn/en/{name}", page.address)).await?;
             ensure!(!title(page).await?.is_empty(), "there is no {name}");
         }
-        let console_errors = page.complaints().await?;
-        ensure!(console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{console_errors:?}");
+        let console_errors = page.console_problems().await?;
+        ensure!(
+            console_errors.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")),
+            "{console_errors:?}"
+        );
         Ok(())
     })
     .await
@@ -207,11 +219,11 @@ async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()> {
-    let host = Host::of_the_site("update")?;
+    let host = Host::new("update")?;
     visit_at("offline_update", host.address(), async |page| {
         let lesson = format!("{}learn/en/queues.html", page.address);
         page.open("").await?;
-        kept(page).await?;
+        cache_whole_site(page).await?;
         page.client.goto(&lesson).await?;
         let old = title(page).await?;
         host.change("learn/en/queues.html", &format!("{old}</a></h1>"), "Another title</a></h1>")?;
@@ -219,10 +231,10 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         // A plain reload shows only the old version, and offers the new one.
         page.client.refresh().await?;
         ensure!(title(page).await? == old, "the new page came unasked");
-        let prompt = page.until("the offer", async || offered(page).await).await?;
+        let prompt = page.wait_for("the offer", async || update_prompt(page).await).await?;
         ensure!(prompt == "A new version is ready.", "{prompt}");
-        press(page, 1).await?;
-        ensure!(offered(page).await?.is_none(), "it was not wanted now");
+        press_prompt_button(page, 1).await?;
+        ensure!(update_prompt(page).await?.is_none(), "it was not wanted now");
         page.client.refresh().await?;
         ensure!(title(page).await? == old, "the new page came unasked");
 
@@ -230,26 +242,26 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         // Navigate directly, because the new version activates as soon as no page of the site is open.
         page.client.goto(&format!("{}play/", page.address)).await?;
-        page.until("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        page.wait_for("the program", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
         page.play(false).await?;
         page.scrub(0.5).await?;
-        let snapshot = page.moment().await?;
+        let snapshot = page.snapshot().await?;
         let link = page.link().await?;
-        let prompt = page.until("the offer", async || offered(page).await).await?;
+        let prompt = page.wait_for("the offer", async || update_prompt(page).await).await?;
         ensure!(prompt == "新版本已就绪。", "{prompt}");
         page.client.execute("window.before = true", Vec::new()).await?;
-        press(page, 0).await?;
-        page.until("the page again", async || {
-            let has_reloaded = page.ask::<bool>("return !window.before", Vec::new()).await?;
+        press_prompt_button(page, 0).await?;
+        page.wait_for("the page again", async || {
+            let has_reloaded = page.evaluate::<bool>("return !window.before", Vec::new()).await?;
             Ok(page.text("time").await?.filter(|time| has_reloaded && !time.is_empty()))
         })
         .await?;
-        ensure!(page.moment().await?.time == snapshot.time && page.link().await? == link, "it is another moment");
+        ensure!(page.snapshot().await?.time == snapshot.time && page.link().await? == link, "it is another moment");
         // Wait until the old version's cache has been deleted.
-        kept(page).await?;
+        cache_whole_site(page).await?;
         page.client.goto(&lesson).await?;
         ensure!(title(page).await? == "Another title", "the old page is still there");
-        ensure!(offered(page).await?.is_none(), "there is nothing more to offer");
+        ensure!(update_prompt(page).await?.is_none(), "there is nothing more to offer");
         Ok(())
     })
     .await
@@ -258,22 +270,24 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
 #[tokio::test]
 #[ignore = "with --all"]
 async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
-    let host = Host::of_the_site("broken")?;
+    let host = Host::new("broken")?;
     visit_at("offline_broken", host.address(), async |page| {
         let file = host.folder.join(BASE).join("figure.js");
         let original = fs::read(&file)?;
         // Imitate an unfinished upload or a login page.
         fs::write(&file, b"<p>Please log in")?;
         page.open("").await?;
-        let is_partly_cached = async || Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5));
-        page.until("some of the files", is_partly_cached).await?;
+        let is_partly_cached =
+            async || Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5));
+        page.wait_for("some of the files", is_partly_cached).await?;
         let registered = async || page.client.execute_async(REGISTERED, Vec::new()).await;
-        page.until("the worker to give up", async || Ok((registered().await? == json!(false)).then_some(()))).await?;
+        page.wait_for("the worker to give up", async || Ok((registered().await? == json!(false)).then_some(())))
+            .await?;
         ensure!(!page.text("time").await?.unwrap_or_default().is_empty(), "the page works all the same");
         fs::write(&file, original)?;
         page.open("").await?;
-        kept(page).await?;
-        let console_errors = page.complaints().await?;
+        cache_whole_site(page).await?;
+        let console_errors = page.console_problems().await?;
         ensure!(console_errors.iter().all(|line| line.contains("integrity")), "{console_errors:?}");
         Ok(())
     })
@@ -284,22 +298,25 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() -> Result<()> {
-    let host = Host::of_the_site("script")?;
+    let host = Host::new("script")?;
     visit_at("offline_script", host.address(), async |page| {
         page.open("#write").await?;
-        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
         page.click("share").await?;
         let link = page.client.current_url().await?;
         let is_cached =
             "const { name } = performance.getEntriesByType('resource').find((it) => it.name.endsWith('_script.wasm'));
             return caches.match(name).then(Boolean)";
-        page.until("the interpreter", async || Ok(page.ask::<bool>(is_cached, Vec::new()).await?.then_some(()))).await?;
-        kept(page).await?;
+        page.wait_for("the interpreter", async || {
+            Ok(page.evaluate::<bool>(is_cached, Vec::new()).await?.then_some(()))
+        })
+        .await?;
+        cache_whole_site(page).await?;
         drop(host);
         page.chromium("Network.clearBrowserCache", json!({})).await?;
         page.client.goto("about:blank").await?;
         page.client.goto(link.as_str()).await?;
-        page.says("rival-0-0", &["10.3 s"]).await.map(drop)
+        page.expect_text("rival-0-0", &["10.3 s"]).await.map(drop)
     })
     .await
 }

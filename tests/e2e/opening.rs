@@ -32,16 +32,19 @@ async fn the_site_works_under_any_path() -> Result<()> {
 async fn the_policy_lets_no_inline_script_run() -> Result<()> {
     visit("the_policy_lets_no_inline_script_run", async |page| {
         page.open("").await?;
-        let policy: String = page.ask(POLICY, Vec::new()).await?;
+        let policy: String = page.evaluate(POLICY, Vec::new()).await?;
         let scripts = policy.split(';').map(str::trim).find(|part| part.starts_with("script-src"));
         let scripts: Vec<_> = scripts.context("the policy says which scripts may run")?.split_whitespace().collect();
         ensure!(scripts == ["script-src", "'self'", "'wasm-unsafe-eval'"], "{scripts:?}");
         ensure!(policy.starts_with("default-src 'none'"), "{policy}");
 
-        let ran = page.ask::<bool>(INJECT, Vec::new()).await?;
+        let ran = page.evaluate::<bool>(INJECT, Vec::new()).await?;
         ensure!(!ran, "a script written into the page ran");
-        let console_errors = page.complaints().await?;
-        ensure!(console_errors.len() == 1 && console_errors[0].contains("Content Security Policy"), "{console_errors:?}");
+        let console_errors = page.console_problems().await?;
+        ensure!(
+            console_errors.len() == 1 && console_errors[0].contains("Content Security Policy"),
+            "{console_errors:?}"
+        );
         Ok(())
     })
     .await
@@ -53,15 +56,15 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
     visit("no_page_has_or_allows_an_inline_style", async |page| {
         for path in ["", "lab/", "embed/?scenario=leader-crash", "play/"] {
             page.client.goto(&format!("{}{path}", page.address)).await?;
-            let policy: String = page.ask(POLICY, Vec::new()).await?;
+            let policy: String = page.evaluate(POLICY, Vec::new()).await?;
             ensure!(policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"), "{path}: {policy}");
             ensure!(["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)), "{policy}");
-            ensure!(!page.ask::<bool>(STYLE, Vec::new()).await?, "{path}: a style written into the page holds");
-            let console_errors = page.complaints().await?;
+            ensure!(!page.evaluate::<bool>(STYLE, Vec::new()).await?, "{path}: a style written into the page holds");
+            let console_errors = page.console_problems().await?;
             let refused = console_errors.iter().filter(|message| message.contains("Content Security Policy")).count();
             ensure!((refused, console_errors.len()) == (2, 2), "{path}: {console_errors:?}");
         }
-        let (headers, source): (String, String) = page.ask(SOURCE, Vec::new()).await?;
+        let (headers, source): (String, String) = page.evaluate(SOURCE, Vec::new()).await?;
         for header in
             ["x-content-type-options: nosniff", "referrer-policy: strict-origin", "permissions-policy: camera=()"]
         {
@@ -105,32 +108,35 @@ const INJECT: &str = "
 #[ignore = "with --all"]
 async fn the_frame_is_painted_without_the_program() -> Result<()> {
     visit("the_frame_is_painted_without_the_program", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.chromium("Network.enable", json!({})).await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
-        let error_text = page.until("a sentence", async || Ok(page.ask::<Option<String>>(TOLD, Vec::new()).await?)).await?;
+        let error_text = page
+            .wait_for("a sentence", async || Ok(page.evaluate::<Option<String>>(READ_ERROR, Vec::new()).await?))
+            .await?;
         ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
-        let frame = page.until("paint", async || Ok(page.ask::<Option<Frame>>(FRAME, Vec::new()).await?)).await?;
+        let frame =
+            page.wait_for("paint", async || Ok(page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await?)).await?;
         ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
         ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");
         let bottom = frame.transport.y + frame.transport.height;
         ensure!(frame.transport.height > 40.0 && (bottom - 900.0).abs() < 1.0, "{frame:?}");
         // The only console errors allowed are about the missing wasm module.
-        let console_errors = page.complaints().await?;
+        let console_errors = page.console_problems().await?;
         let expected = |message: &&String| message.contains(".wasm") || message.contains("TypeError: Failed to fetch");
         ensure!(console_errors.iter().filter(|message| !expected(message)).count() == 0, "{console_errors:?}");
 
         page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.open("").await?;
-        let later: Frame = page.ask(FRAME, Vec::new()).await?;
+        let later: Frame = page.evaluate(FRAME, Vec::new()).await?;
         ensure!(frame == later, "the program moves the frame: {frame:?} becomes {later:?}");
         Ok(())
     })
     .await
 }
 
-/*>>READ_ERROR*/ const TOLD: &str = "
+const READ_ERROR: &str = "
     const box = document.getElementById('failed');
     return box && box.checkVisibility() ? box.textContent : null";
 
@@ -145,14 +151,14 @@ const FRAME: &str = "
 /// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the playback controls (`transport`).
 #[derive(Debug, PartialEq, Deserialize)]
 struct Frame {
-    top: Place,
-    stage: Place,
-    lead: Place,
-    transport: Place,
+    top: Rect,
+    stage: Rect,
+    lead: Rect,
+    transport: Rect,
 }
 
 #[derive(Debug, PartialEq, Deserialize)]
-/*>>Rect*/ struct Place {
+struct Rect {
     x: f64,
     y: f64,
     width: f64,
@@ -161,7 +167,7 @@ struct Frame {
 
 /// Waits until five more tasks have completed.
 pub async fn tasks_finish(page: &Page) -> Result<()> {
-    let completed = async || page.moment().await?.count("completed");
+    let completed = async || page.snapshot().await?.count("completed");
     let before = completed().await?;
-    page.until("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(()))).await
+    page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(()))).await
 }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use crate::{
     harness::{Page, visit},
-    leader::{leader, seats},
+    leader::{control_nodes, leader},
 };
 
 /// An entry of the palette.
@@ -27,37 +27,37 @@ return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
     marked: entry.ariaSelected === "true" && field.getAttribute("aria-activedescendant") === entry.id };
 });"#;
 
-/*>>READ_COMMANDS*/ const VERBS: &str =
+const READ_COMMANDS: &str =
     r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
 
 async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.press_with_control('k').await?;
-    page.focused("palette-words").await?;
+    page.expect_focus("palette-words").await?;
     page.type_text(query).await?;
     let found = async || {
         let typed = page.find("palette-words").await?.prop("value").await?;
-        let entries: Vec<Entry> = page.ask(ENTRIES, Vec::new()).await?;
+        let entries: Vec<Entry> = page.evaluate(ENTRIES, Vec::new()).await?;
         Ok((typed.as_deref() == Some(query)).then_some(entries))
     };
-    page.until(query, found).await
+    page.wait_for(query, found).await
 }
 
-/*>>wait_until_closed*/ async fn closed(page: &Page) -> Result<()> {
-    page.until("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
+async fn wait_until_closed(page: &Page) -> Result<()> {
+    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_one() -> Result<()> {
     visit("the_palette_has_every_verb", async |page| {
-        page.open_calm().await?;
+        page.open_without_faults().await?;
         let first = leader(page, None).await?;
         page.type_text("?").await?;
         page.find("help-sheet").await?;
-        let commands: Vec<String> = page.ask(VERBS, Vec::new()).await?;
+        let commands: Vec<String> = page.evaluate(READ_COMMANDS, Vec::new()).await?;
         ensure!(commands.len() > 50, "{commands:?}");
         page.press(&[Key::Escape]).await?;
-        page.until("no help", async || Ok(page.text("help-sheet").await?.is_none().then_some(()))).await?;
+        page.wait_for("no help", async || Ok(page.text("help-sheet").await?.is_none().then_some(()))).await?;
 
         let all_entries = open(page, "").await?;
         for command in commands.iter().filter(|command| *command != "Command palette") {
@@ -66,21 +66,24 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
         for kind in ["do", "panel", "look at", "Scenario"] {
             ensure!(all_entries.iter().any(|entry| entry.kind == kind), "nothing to {kind}");
         }
-        let last_possible = all_entries.iter().rposition(|entry| entry.reason.is_none()).context("something is possible")?;
-        let first_impossible = all_entries.iter().position(|entry| entry.reason.is_some()).context("no node is selected")?;
+        let last_possible =
+            all_entries.iter().rposition(|entry| entry.reason.is_none()).context("something is possible")?;
+        let first_impossible =
+            all_entries.iter().position(|entry| entry.reason.is_some()).context("no node is selected")?;
         ensure!(last_possible < first_impossible, "what cannot be done stands last");
         ensure!(all_entries[first_impossible].reason.as_deref().is_some_and(|reason| !reason.is_empty()));
 
         page.type_text("lead crash").await?;
-        page.until("the verb", async || {
-            let entries: Vec<Entry> = page.ask(ENTRIES, Vec::new()).await?;
-            Ok((entries.len() < all_entries.len() && entries[0].marked && entries[0].label.contains("Crash")).then_some(()))
+        page.wait_for("the verb", async || {
+            let entries: Vec<Entry> = page.evaluate(ENTRIES, Vec::new()).await?;
+            Ok((entries.len() < all_entries.len() && entries[0].marked && entries[0].label.contains("Crash"))
+                .then_some(()))
         })
         .await?;
         page.press(&[Key::Enter]).await?;
-        closed(page).await?;
-        page.until("the crash", async || {
-            let nodes = seats(page).await?;
+        wait_until_closed(page).await?;
+        page.wait_for("the crash", async || {
+            let nodes = control_nodes(page).await?;
             Ok(nodes.iter().any(|node| node.name == first.name && node.health == "crashed").then_some(()))
         })
         .await
@@ -95,8 +98,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.open("").await?;
         leader(page, None).await?;
         let task = page
-            .until("a task that waits", async || {
-                let snapshot = page.moment().await?;
+            .wait_for("a task that waits", async || {
+                let snapshot = page.snapshot().await?;
                 Ok(snapshot.workers.into_iter().find_map(|worker| worker.running.into_iter().next()))
             })
             .await?;
@@ -104,8 +107,8 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         let found = open(page, "w3").await?;
         ensure!(found[0].marked && found[0].label == "w3", "{found:?}");
         page.press(&[Key::Enter]).await?;
-        page.says("inspector", &["w3"]).await?;
-        ensure!(page.focused("subject").await?.name == "w3");
+        page.expect_text("inspector", &["w3"]).await?;
+        ensure!(page.expect_focus("subject").await?.name == "w3");
 
         // Up wraps from the first entry to the last, and Down wraps back. Escape restores the focus.
         let found = open(page, "events").await?;
@@ -113,13 +116,13 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.press(&[Key::Up]).await?;
         page.press(&[Key::Down]).await?;
         page.press(&[Key::Enter]).await?;
-        closed(page).await?;
-        page.focused("tab-events").await?;
+        wait_until_closed(page).await?;
+        page.expect_focus("tab-events").await?;
         open(page, "qzxqzx").await?;
         page.press(&[Key::Enter]).await?;
         page.press(&[Key::Escape]).await?;
-        closed(page).await?;
-        page.focused("tab-events").await?;
+        wait_until_closed(page).await?;
+        page.expect_focus("tab-events").await?;
 
         let found = open(page, &task.to_lowercase()).await?;
         if let Some(index) = found.iter().position(|entry| entry.label == task) {
@@ -127,27 +130,27 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
                 page.press(&[Key::Down]).await?;
             }
             page.press(&[Key::Enter]).await?;
-            page.says("inspector", &[&task]).await?;
+            page.expect_text("inspector", &[&task]).await?;
         } else {
-            let running = page.moment().await?.workers.iter().any(|worker| worker.running.contains(&task));
+            let running = page.snapshot().await?.workers.iter().any(|worker| worker.running.contains(&task));
             ensure!(!running, "{task} runs and is not found: {found:?}");
             page.press(&[Key::Escape]).await?;
-            closed(page).await?;
+            wait_until_closed(page).await?;
         }
 
         open(page, "projector").await?;
         page.press(&[Key::Enter]).await?;
         let theme = "return document.documentElement.dataset.theme ?? ''";
-        page.until("the theme", async || {
-            Ok((page.ask::<String>(theme, Vec::new()).await? == "projector").then_some(()))
+        page.wait_for("the theme", async || {
+            Ok((page.evaluate::<String>(theme, Vec::new()).await? == "projector").then_some(()))
         })
         .await?;
         open(page, "convoy").await?;
         page.press(&[Key::Enter]).await?;
-        page.says("inspector", &["onvoy"]).await?;
+        page.expect_text("inspector", &["onvoy"]).await?;
         // The theme persists across visits.
         page.open("").await?;
-        ensure!(page.ask::<String>(theme, Vec::new()).await? == "projector");
+        ensure!(page.evaluate::<String>(theme, Vec::new()).await? == "projector");
         Ok(())
     })
     .await

@@ -9,7 +9,7 @@ use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::Pictur
 use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
 /// One scenario per kind of picture, with a time in milliseconds at which its knob makes a difference.
-/*>>CASES*/ const SHOWN: [(&str, u64); 10] = [
+const CASES: [(&str, u64); 10] = [
     ("round-robin-quantum", 9_000),
     ("two-choices", 20_000),
     ("sessions-ketama", 30_000),
@@ -24,32 +24,34 @@ use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
 fn description(scenario: Scenario, at: Time) -> Result<String> {
-    let picture = Picture::of(&scenario).context("it has a picture")?;
+    let picture = Picture::for_scenario(&scenario).context("it has a picture")?;
     let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
     player.seek(at);
     Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
 }
 
-/*>>wait_for_picture*/ async fn shows(page: &Page, subject: &str) -> Result<()> {
+async fn wait_for_picture(page: &Page, subject: &str) -> Result<()> {
     let drawn = "return document.querySelectorAll(`.picture[data-subject=${arguments[0]}] svg *`).length > 15";
-    page.until(subject, async || Ok(page.ask::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))).await
+    page.wait_for(subject, async || Ok(page.evaluate::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn each_knob_runs_the_same_seed_again() -> Result<()> {
     visit("each_knob_runs_the_same_seed_again", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.open("").await?;
-        for (key, millis) in SHOWN {
+        for (key, millis) in CASES {
             let scenario = builtin::scenario(key).context("it is built in")?;
             let at = Time(millis * 1_000);
             let link = link::encode(&scenario, &[], at, None);
-            page.ask::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
-            shows(page, PictureKind::of(&scenario).key()).await?;
+            page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
+            wait_for_picture(page, PictureKind::from_scenario(&scenario).key()).await?;
             let before = description(scenario.clone(), at)?;
-            page.says("description", &[&before]).await?;
-            let knob = Picture::of(&scenario).and_then(|picture| (picture.knob)(&scenario, Lang::En)).context("it has a knob")?;
+            page.expect_text("description", &[&before]).await?;
+            let knob = Picture::for_scenario(&scenario)
+                .and_then(|picture| (picture.knob)(&scenario, Lang::En))
+                .context("it has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
                 ends.push((index, press, description(knob.choices[index].apply_to(&scenario)?, at)?));
@@ -63,8 +65,8 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             } else {
                 page.client.find(Locator::Css(&format!("[data-testid=knob-{index}]"))).await?.click().await?;
             }
-            page.says("knob-value", &[knob.choices[index].short_label()]).await?;
-            page.says("description", &[&after]).await?;
+            page.expect_text("knob-value", &[knob.choices[index].short_label()]).await?;
+            page.expect_text("description", &[&after]).await?;
             is_accessible(page, key).await?;
         }
         Ok(())
@@ -76,18 +78,20 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()> {
     visit("knob_keeps_focus", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
             let scenario = builtin::scenario(key).context("it is built in")?;
-            let knob = Picture::of(&scenario).and_then(|picture| (picture.knob)(&scenario, Lang::En)).context("it has a knob")?;
-            page.says("knob-value", &[&knob.choices[knob.chosen].label]).await?;
+            let knob = Picture::for_scenario(&scenario)
+                .and_then(|picture| (picture.knob)(&scenario, Lang::En))
+                .context("it has a knob")?;
+            page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus = "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";
-            page.ask::<bool>(focus, Vec::new()).await?;
+            page.evaluate::<bool>(focus, Vec::new()).await?;
             ensure!(knob.choices.len() > knob.chosen + 2, "{key} has too few values to the right");
             for choice in &knob.choices[knob.chosen + 1..] {
                 page.press(&[Key::Right]).await?;
-                page.says("knob-value", &[&choice.label]).await?;
+                page.expect_text("knob-value", &[&choice.label]).await?;
             }
         }
         Ok(())
@@ -99,14 +103,14 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
 #[ignore = "with --all"]
 async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()> {
     visit("result_and_replay", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.open("#metastable").await?;
         page.click("end").await?;
-        page.says("time", &["0:40.000"]).await?;
+        page.expect_text("time", &["0:40.000"]).await?;
         let label = async || page.attribute("[data-testid=play]", "aria-label").await;
-        page.until("Replay", async || Ok(label().await?.filter(|label| label == "Replay"))).await?;
+        page.wait_for("Replay", async || Ok(label().await?.filter(|label| label == "Replay"))).await?;
         page.click("play").await?;
-        page.says("time", &["0:0"]).await.map(drop)
+        page.expect_text("time", &["0:0"]).await.map(drop)
     })
     .await
 }
@@ -115,26 +119,26 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
 #[ignore = "with --all"]
 async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()> {
     visit("a_picture_is_touched", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         page.open_at("two-choices", Time(20_000_000)).await?;
-        shows(page, "balance").await?;
+        wait_for_picture(page, "balance").await?;
         page.client.find(Locator::Css("[data-touch=worker-2]")).await?.send_keys(&Key::Enter).await?;
-        ensure!(page.focused("subject").await?.name == "w3", "the inspector shows another worker");
+        ensure!(page.expect_focus("subject").await?.name == "w3", "the inspector shows another worker");
         page.press(&[Key::Escape]).await?;
         page.click("switch-stage").await?;
         page.find("gateway").await?;
         page.click("switch-stage").await?;
-        shows(page, "balance").await?;
-        page.size(1280, 720).await?;
+        wait_for_picture(page, "balance").await?;
+        page.set_viewport(1280, 720).await?;
         page.type_text("z").await?;
         page.find("said").await?;
-        shows(page, "balance").await?;
+        wait_for_picture(page, "balance").await?;
 
-        page.size(720, 400).await?;
+        page.set_viewport(720, 400).await?;
         page.client.goto(&format!("{}embed/#scenario=metastable&views=subject&at=12s", page.address)).await?;
-        shows(page, "requests").await?;
+        wait_for_picture(page, "requests").await?;
         let fits = "return document.documentElement.scrollHeight <= innerHeight";
-        ensure!(page.ask::<bool>(fits, Vec::new()).await?, "an embed of 400 px scrolls");
+        ensure!(page.evaluate::<bool>(fits, Vec::new()).await?, "an embed of 400 px scrolls");
         for id in ["knob", "switch-stage"] {
             ensure!(page.find(id).await?.is_displayed().await?, "an embed of 400 px has no {id}");
         }
@@ -148,18 +152,18 @@ async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster
 #[tokio::test]
 async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Result<()> {
     visit("the_address_of_a_scenario", async |page| {
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         // Freeze the clock, so that no run pauses and writes its link to the URL.
         page.virtual_clock(50).await?;
         page.open("#shard-join").await?;
-        shows(page, "ring").await?;
+        wait_for_picture(page, "ring").await?;
         page.choose("scenario", "convoy-fcfs").await?;
-        shows(page, "queue").await?;
+        wait_for_picture(page, "queue").await?;
         ensure!(page.client.current_url().await?.fragment() == Some("convoy-fcfs"), "the address has no name");
         page.client.refresh().await?;
-        shows(page, "queue").await?;
+        wait_for_picture(page, "queue").await?;
         page.client.back().await?;
-        shows(page, "ring").await
+        wait_for_picture(page, "ring").await
     })
     .await
 }

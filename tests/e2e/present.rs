@@ -1,12 +1,12 @@
 //! Tests of presentation mode: the cluster view fills the screen, and a presentation remote's keys move from question to answer.
 
 use crate::harness::{Page, visit};
-use crate::leader::{leader, seats};
+use crate::leader::{control_nodes, leader};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
 /// Script that lists the elements that are too small for a lecture hall, outside the window, or covered by a node.
-/*>>FIND_UNREADABLE*/ const UNREAD: &str = "
+const FIND_UNREADABLE: &str = "
 const unit = Math.min(innerWidth / 100, innerHeight * 16 / 900);
 const bad = [];
 const box = (element) => element.getBoundingClientRect();
@@ -25,18 +25,21 @@ const ring = document.querySelector('.ring');
 if (ring && box(ring).width < 30 * unit) bad.push(`the ring is ${box(ring).width} px wide`);
 return bad;";
 
-/*>>wait_for_presentation_mode*/ async fn presents(page: &Page, expected: bool) -> Result<()> {
+async fn wait_for_presentation_mode(page: &Page, expected: bool) -> Result<()> {
     let script = "return document.documentElement.hasAttribute('data-present')";
-    page.until("the presenting mode", async || Ok((page.ask::<bool>(script, vec![]).await? == expected).then_some(())))
-        .await
+    page.wait_for("the presenting mode", async || {
+        Ok((page.evaluate::<bool>(script, vec![]).await? == expected).then_some(()))
+    })
+    .await
 }
 
 async fn readable(page: &Page) -> Result<()> {
     for (width, height) in [(1280, 720), (1920, 1080), (1024, 768)] {
-        page.size(width, height).await?;
-        let is_readable = async || Ok(Some(page.ask::<Vec<String>>(UNREAD, vec![]).await?).filter(Vec::is_empty));
-        if page.until("everything to be read", is_readable).await.is_err() {
-            let problems: Vec<String> = page.ask(UNREAD, vec![]).await?;
+        page.set_viewport(width, height).await?;
+        let is_readable =
+            async || Ok(Some(page.evaluate::<Vec<String>>(FIND_UNREADABLE, vec![]).await?).filter(Vec::is_empty));
+        if page.wait_for("everything to be read", is_readable).await.is_err() {
+            let problems: Vec<String> = page.evaluate(FIND_UNREADABLE, vec![]).await?;
             ensure!(problems.is_empty(), "{width} px: {problems:?}");
         }
     }
@@ -47,56 +50,56 @@ async fn readable(page: &Page) -> Result<()> {
 async fn next_cue(page: &Page) -> Result<String> {
     let twice = "for (const _ of [1, 2]) document.querySelector('[data-testid=cue-on]').click()";
     page.client.execute(twice, vec![]).await?;
-    page.until("time to stand still", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
-    page.says("said", &[]).await
+    page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
+    page.expect_text("said", &[]).await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
     visit("a_remote_leads", async |page| {
-        page.size(1280, 720).await?;
+        page.set_viewport(1280, 720).await?;
         page.open("").await?;
         let first = leader(page, None).await?;
         page.play(false).await?;
         page.type_text("z").await?;
-        presents(page, true).await?;
+        wait_for_presentation_mode(page, true).await?;
         readable(page).await?;
-        page.until("the question", async || Ok(next_cue(page).await?.contains("Who leads next?").then_some(())))
+        page.wait_for("the question", async || Ok(next_cue(page).await?.contains("Who leads next?").then_some(())))
             .await?;
-        ensure!(seats(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
+        ensure!(control_nodes(page).await?.iter().any(|node| node.name == first.name && node.health == "crashed"));
         readable(page).await?;
         page.press(&[Key::PageDown]).await?;
         let second = leader(page, Some(&first)).await?;
-        page.says("said", &[&second.name, "leads."]).await?;
-        page.says("said-more", &["voted for it"]).await?;
-        page.until("time to stand still", async || Ok((!page.moment().await?.playing).then_some(()))).await?;
+        page.expect_text("said", &[&second.name, "leads."]).await?;
+        page.expect_text("said-more", &["voted for it"]).await?;
+        page.wait_for("time to stand still", async || Ok((!page.snapshot().await?.playing).then_some(()))).await?;
         readable(page).await?;
         page.press(&[Key::PageUp]).await?;
-        page.says("said", &["Who leads next?"]).await?;
+        page.expect_text("said", &["Who leads next?"]).await?;
 
         // Crashing the leader manually poses the same question.
         next_cue(page).await?;
-        page.says("said", &["leads."]).await?;
+        page.expect_text("said", &["leads."]).await?;
         page.type_text("x").await?;
-        page.says("said", &["Who leads next?"]).await?;
+        page.expect_text("said", &["Who leads next?"]).await?;
 
         // The link reopens in presentation mode. The projector theme applies only while that mode is on.
-        let link = page.until("the address", async || {
+        let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
             let link = switchyard::link::decode(address.as_str());
             Ok(link.is_ok_and(|link| link.view.contains_key("present") && link.inputs().len() == 1).then_some(address))
         });
         let link = link.await?;
         page.press(&[Key::Escape]).await?;
-        presents(page, false).await?;
-        page.says("narration", &[]).await?;
+        wait_for_presentation_mode(page, false).await?;
+        page.expect_text("narration", &[]).await?;
         page.client.goto("about:blank").await?;
         page.client.goto(link.as_str()).await?;
-        presents(page, true).await?;
-        page.says("said", &["Who leads next?"]).await?;
+        wait_for_presentation_mode(page, true).await?;
+        page.expect_text("said", &["Who leads next?"]).await?;
         page.click("present").await?;
-        presents(page, false).await
+        wait_for_presentation_mode(page, false).await
     })
     .await
 }

@@ -9,11 +9,11 @@ use crate::harness::{Page, visit};
 async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
     let script = "const row = [...document.querySelectorAll('.protocols tr')].find(row => row.cells[0].textContent == arguments[0]);
         return [...row.querySelectorAll('td span')].map(cell => parseFloat(cell.textContent))";
-    page.ask(script, vec![label.into()]).await
+    page.evaluate(script, vec![label.into()]).await
 }
 
 async fn count(page: &Page, selector: &str) -> Result<usize> {
-    page.ask("return document.querySelectorAll(arguments[0]).length", vec![selector.into()]).await
+    page.evaluate("return document.querySelectorAll(arguments[0]).length", vec![selector.into()]).await
 }
 
 #[tokio::test]
@@ -23,20 +23,20 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         let mut scenario = builtin::scenario("protocols-crash").context("it is built in")?;
         scenario.script.truncate(1);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(602_000), None))).await?;
-        page.says("protocols", &["term 1", "ballot 1.1", "epoch 1", "proposer n1", "settle 20"]).await?;
+        page.expect_text("protocols", &["term 1", "ballot 1.1", "epoch 1", "proposer n1", "settle 20"]).await?;
         ensure!(count(page, ".protocol:has(.marks circle:not(.off))").await? == 3, "each lane shows its messages");
-        page.says("lead-do", &["Crash the leader"]).await?;
+        page.expect_text("lead-do", &["Crash the leader"]).await?;
         page.click("lead-do").await?;
-        page.says("lead", &["The leader is gone"]).await?;
+        page.expect_text("lead", &["The leader is gone"]).await?;
         ensure!(count(page, "[data-testid=control-n1].crashed").await? == 3);
         page.play(true).await?;
-        page.says("lead", &["Not yet: Zab"]).await?;
-        page.says("lead", &["All answer again", "Zab only after"]).await?;
+        page.expect_text("lead", &["Not yet: Zab"]).await?;
+        page.expect_text("lead", &["All answer again", "Zab only after"]).await?;
         page.play(false).await?;
         for (lane, election) in
             [["Term 2", "votes"], ["Ballot 2.", "promises"], ["Epoch 2", "histories"]].iter().enumerate()
         {
-            page.says(&format!("protocol-{lane}"), election).await?;
+            page.expect_text(&format!("protocol-{lane}"), election).await?;
         }
         ensure!(count(page, ".seat.leader").await? == 3);
         let messages = row(page, "Messages per command").await?;
@@ -45,25 +45,25 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         ensure!(row(page, "Acknowledged writes lost").await? == [0.0; 3]);
 
         // The URL records all compared protocols and the crash.
-        page.until("the crash in the address", async || Ok((page.link().await?.at > Time(800_000)).then_some(())))
+        page.wait_for("the crash in the address", async || Ok((page.link().await?.at > Time(800_000)).then_some(())))
             .await?;
         page.client.refresh().await?;
-        page.says("lead", &["All answer again"]).await?;
+        page.expect_text("lead", &["All answer again"]).await?;
         ensure!(row(page, "Longest outage").await? == outage);
-        page.size(390, 844).await?;
+        page.set_viewport(390, 844).await?;
         let overflow = "const view = document.querySelector('.protocols'); return view.scrollWidth - view.clientWidth";
-        ensure!(page.ask::<i32>(overflow, Vec::new()).await? == 0);
-        page.size(1440, 900).await?;
+        ensure!(page.evaluate::<i32>(overflow, Vec::new()).await? == 0);
+        page.set_viewport(1440, 900).await?;
         page.type_text("z").await?;
-        page.says("said", &["All answer again"]).await?;
+        page.expect_text("said", &["All answer again"]).await?;
         ensure!(count(page, ".ring").await? == 3, "all lanes are presented");
         page.type_text("z").await?;
         page.find("protocols").await?;
 
-        page.ask::<()>("document.querySelector('[data-testid=protocol-2] h2 button').click()", Vec::new()).await?;
-        page.says("tab-terms", &["Epochs"]).await?;
+        page.evaluate::<()>("document.querySelector('[data-testid=protocol-2] h2 button').click()", Vec::new()).await?;
+        page.expect_text("tab-terms", &["Epochs"]).await?;
         page.click("control-n2").await?;
-        page.says("inspector", &["epoch 2", "acceptedEpoch", "lastZxid"]).await.map(drop)
+        page.expect_text("inspector", &["epoch 2", "acceptedEpoch", "lastZxid"]).await.map(drop)
     })
     .await
 }
@@ -76,20 +76,20 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
         for id in ["menu", "open-protocols", "rules-zab", "break-two_epochs", "run-protocols"] {
             page.click(id).await?;
         }
-        page.says("protocol-1", &["Zab", "broken on purpose", "proposals of the old epoch"]).await?;
+        page.expect_text("protocol-1", &["Zab", "broken on purpose", "proposals of the old epoch"]).await?;
         for id in ["other-protocols", "rules-raft", "show-vote_forgotten"] {
             page.click(id).await?;
         }
-        page.says("mistake", &["What if the vote were not on disk?"]).await?;
-        page.says("harm", &["election safety"]).await?;
+        page.expect_text("mistake", &["What if the vote were not on disk?"]).await?;
+        page.expect_text("harm", &["election safety"]).await?;
         page.click("harm").await?;
-        page.says("inspector", &["safety violated", "votes for"]).await?;
-        page.until("the run in the address", async || {
+        page.expect_text("inspector", &["safety violated", "votes for"]).await?;
+        page.wait_for("the run in the address", async || {
             Ok(page.link().await?.scenario.title.contains("vote").then_some(()))
         })
         .await?;
         page.client.refresh().await?;
-        page.says("mistake", &["broken on purpose"]).await.map(drop)
+        page.expect_text("mistake", &["broken on purpose"]).await.map(drop)
     })
     .await
 }
@@ -100,14 +100,14 @@ async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() ->
     visit("a_ring_without_workers", async |page| {
         let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;
-        page.says("control-n1", &["lock holder"]).await?;
+        page.expect_text("control-n1", &["lock holder"]).await?;
         let width = async |selector: &str| {
-            page.ask::<u32>("return document.querySelector(arguments[0]).offsetWidth", vec![selector.into()]).await
+            page.evaluate::<u32>("return document.querySelector(arguments[0]).offsetWidth", vec![selector.into()]).await
         };
         page.find("log").await?;
         ensure!(width(".log .who i").await? == 9);
         page.click("closer").await?;
-        page.until("a large ring", async || Ok((width(".ring").await? > 420).then_some(()))).await
+        page.wait_for("a large ring", async || Ok((width(".ring").await? > 420).then_some(()))).await
     })
     .await
 }
@@ -121,8 +121,8 @@ async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
         page.client.goto(address.as_str()).await?;
         let read_logs =
             "return [...document.querySelectorAll('.log-end')].map(log => log.textContent.replace(/[^A-Z]/g, ''))";
-        page.until("three logs", async || {
-            Ok((page.ask::<Vec<String>>(read_logs, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
+        page.wait_for("three logs", async || {
+            Ok((page.evaluate::<Vec<String>>(read_logs, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
         })
         .await
     })

@@ -3,14 +3,14 @@
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
-use crate::harness::{Page, few, visit};
-use crate::shots::eventful;
+use crate::harness::{Page, sample_evenly, visit};
+use crate::shots::eventful_link;
 
 const SIZES: [(u32, u32); 4] = [(1440, 900), (768, 1024), (390, 844), (320, 640)];
 /// The names of the panel tabs to check.
 const PANELS: [&str; 6] = ["queues", "gantt", "metrics", "events", "lanes", "log"];
 /// The keyboard shortcuts of the dialogs to check.
-/*>>DIALOG_KEYS*/ const SHEETS: [&str; 5] = ["e", "?", "p", "b", "w"];
+const DIALOG_KEYS: [&str; 5] = ["e", "?", "p", "b", "w"];
 
 #[tokio::test]
 #[ignore = "with --all"]
@@ -19,9 +19,9 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
         page.open("").await?;
         page.client.execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new()).await?;
         let mut all_problems = Vec::new();
-        for (width, height) in few(1, SIZES.into_iter().rev()) {
-            page.size(width, height).await?;
-            page.open(&format!("#{}", eventful()?)).await?;
+        for (width, height) in sample_evenly(1, SIZES.into_iter().rev()) {
+            page.set_viewport(width, height).await?;
+            page.open(&format!("#{}", eventful_link()?)).await?;
             walk(page, width, &mut all_problems).await?;
         }
         ensure!(all_problems.is_empty(), "{} places:\n{}", all_problems.len(), all_problems.join("\n"));
@@ -32,7 +32,7 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
 
 async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
     let mut check = async |part: &str| -> Result<()> {
-        let problems: Vec<String> = page.ask(CUT, Vec::new()).await?;
+        let problems: Vec<String> = page.evaluate(FIND_CLIPPED_TEXT, Vec::new()).await?;
         all_problems.extend(problems.iter().map(|problem| format!("{width} px, {part}: {problem}")));
         Ok(())
     };
@@ -46,12 +46,16 @@ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result
         page.click(&format!("tab-{panel}")).await?;
         check(panel).await?;
     }
-    for key in SHEETS {
+    for key in DIALOG_KEYS {
         page.type_text(key).await?;
-        page.until("a sheet", async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
+        page.wait_for("a sheet", async || Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(())))
+            .await?;
         check(&format!("the sheet of {key}")).await?;
         page.press(&[Key::Escape]).await?;
-        page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(()))).await?;
+        page.wait_for("no sheet", async || {
+            Ok((!page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?).then_some(()))
+        })
+        .await?;
     }
     page.type_text("v").await?;
     for tab in ["race-lanes", "race-sweep"] {
@@ -61,7 +65,7 @@ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result
     page.click("close-race").await
 }
 
-/*>>IS_DIALOG_OPEN*/ const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const IS_DIALOG_OPEN: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Script that lists the pseudo-localised strings, recognised by their accents, that are not fully visible.
-/*>>FIND_CLIPPED_TEXT*/ const CUT: &str = include_str!("stretched.js");
+const FIND_CLIPPED_TEXT: &str = include_str!("stretched.js");

@@ -22,48 +22,49 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         ensure!(page.text("stage").await?.is_none(), "the race stands where the stage stood");
         page.set_speed("+", "20×").await?;
         page.play(true).await?;
-        page.says("race-verdict", &["B", "is ahead", "13 s", "27 s of lane A"]).await?;
-        page.says("parted-1", &["Differs from A from 0:00.000 on", "P2 starts on cpu", "P1 starts on cpu"]).await?;
-        page.until("all lanes to be done", async || {
+        page.expect_text("race-verdict", &["B", "is ahead", "13 s", "27 s of lane A"]).await?;
+        page.expect_text("parted-1", &["Differs from A from 0:00.000 on", "P2 starts on cpu", "P1 starts on cpu"])
+            .await?;
+        page.wait_for("all lanes to be done", async || {
             let done = [page.text("lane-0-completed").await?, page.text("lane-2-completed").await?];
             Ok(done.iter().flatten().all(|text| text.contains('3')).then_some(()))
         })
         .await?;
 
         // All lanes show the same time, also after rewinding. At 4 s the third lane switches to a short task.
-        page.ask::<()>("document.querySelector('[data-testid=parted-2] button').click()", Vec::new()).await?;
-        page.until("the first difference", async || Ok((page.moment().await?.time == "0:04.000").then_some(())))
+        page.evaluate::<()>("document.querySelector('[data-testid=parted-2] button').click()", Vec::new()).await?;
+        page.wait_for("the first difference", async || Ok((page.snapshot().await?.time == "0:04.000").then_some(())))
             .await?;
-        page.says("lane-1-completed", &["1"]).await?;
-        page.says("lane-0-completed", &["0"]).await?;
+        page.expect_text("lane-1-completed", &["1"]).await?;
+        page.expect_text("lane-0-completed", &["0"]).await?;
 
         // Change a policy, add a lane, and remove it again.
         page.choose("lane-1-queue-policy", "fcfs").await?;
-        page.says("parted-1", &["No difference from A"]).await?;
+        page.expect_text("parted-1", &["No difference from A"]).await?;
         page.click("add-lane").await?;
         page.find("lane-3").await?;
         page.click("lane-3-remove").await?;
-        page.until("three lanes", async || Ok(page.text("lane-3").await?.is_none().then_some(()))).await?;
-        still(page).await?;
+        page.wait_for("three lanes", async || Ok(page.text("lane-3").await?.is_none().then_some(()))).await?;
+        expect_no_dom_writes(page).await?;
 
         // A shared link includes the lanes.
-        let address = page.until("a link with lanes", async || {
+        let address = page.wait_for("a link with lanes", async || {
             let address = page.client.current_url().await?;
             Ok(link::decode(address.as_str()).ok().filter(|link| link.lanes.len() == 3).map(|_| address))
         });
         let address = address.await?;
         let other = page.another().await?;
         other.client.goto(address.as_str()).await?;
-        other.says("parted-1", &["No difference from A"]).await?;
-        ensure!(other.moment().await?.time == page.moment().await?.time);
-        ensure!(other.complaints().await?.is_empty());
+        other.expect_text("parted-1", &["No difference from A"]).await?;
+        ensure!(other.snapshot().await?.time == page.snapshot().await?.time);
+        ensure!(other.console_problems().await?.is_empty());
 
         // Closing the race brings back a working cluster view.
         page.type_text("\u{e00c}").await?;
         page.find("worker-cpu").await?;
         ensure!(page.text("race-view").await?.is_none());
         page.play(true).await?;
-        page.says("tally-completed", &["3"]).await.map(drop)
+        page.expect_text("tally-completed", &["3"]).await.map(drop)
     })
     .await
 }
@@ -76,7 +77,7 @@ async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(30_000_000), None))).await?;
         page.find("race-truth").await?;
         page.click("race-truth").await?;
-        page.says("race-verdict", &["A", "is ahead", "9.67 s", "22.3 s of lane B"]).await?;
+        page.expect_text("race-verdict", &["A", "is ahead", "9.67 s", "22.3 s of lane B"]).await?;
         ensure!(page.text("lane-2").await?.is_none(), "the truth, and what is predicted");
         Ok(())
     })
@@ -84,7 +85,7 @@ async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
 }
 
 /// Checks that the paused race does not modify the DOM for one second.
-/*>>expect_no_dom_writes*/ async fn still(page: &Page) -> Result<()> {
+async fn expect_no_dom_writes(page: &Page) -> Result<()> {
     let script = "
         const [done] = arguments;
         let writes = 0;
@@ -118,16 +119,16 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
         for (field, value) in [("low", "0.2"), ("high", "0.8"), ("points", "4"), ("seeds", "3")] {
             let field = format!("sweep-{field}");
             page.fill(&field, value).await?;
-            page.ask::<()>("document.activeElement.blur()", Vec::new()).await?;
+            page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         }
         page.click("sweep-start").await?;
-        page.says("crossings-mean", &["B is best at every load"]).await?;
+        page.expect_text("crossings-mean", &["B is best at every load"]).await?;
         page.find("sweep-start").await?;
 
         let mut sweep = Sweep::new(&small()?, &lanes()?, loads("0.2..0.8/4").map_err(anyhow::Error::msg)?, 3)?;
         while !sweep.advance(u64::MAX)? {}
         let native = sweep.curves();
-        let shown: Vec<Vec<String>> = page.ask(NUMBERS, Vec::new()).await?;
+        let shown: Vec<Vec<String>> = page.evaluate(NUMBERS, Vec::new()).await?;
         ensure!(shown.len() == 4, "{shown:?}");
         for (row, point) in shown.iter().zip(&native.points) {
             ensure!(row[0] == point.rho.to_string(), "{row:?} is not at {}", point.rho);
@@ -170,12 +171,13 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         page.click("sweep-start").await?;
         let progress = async || -> Result<Option<f64>> {
             let script = "return document.querySelector('[data-testid=sweep-progress]')?.value ?? null";
-            page.ask(script, Vec::new()).await
+            page.evaluate(script, Vec::new()).await
         };
-        page.until("progress", async || Ok(progress().await?.filter(|progress| *progress > 0.0))).await?;
+        page.wait_for("progress", async || Ok(progress().await?.filter(|progress| *progress > 0.0))).await?;
         // The run goes on meanwhile.
-        let before = page.moment().await?.seconds();
-        page.until("time to pass", async || Ok((page.moment().await?.seconds() > before + 0.5).then_some(()))).await?;
+        let before = page.snapshot().await?.seconds();
+        page.wait_for("time to pass", async || Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(())))
+            .await?;
         page.click("sweep-cancel").await?;
         page.find("sweep-start").await?;
         ensure!(progress().await?.is_none(), "nothing is swept any more");
@@ -183,13 +185,13 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         // A workload without an arrival rate cannot be swept, and the page explains why.
         page.choose("scenario", "convoy-fcfs").await?;
         page.click("race-sweep").await?;
-        page.says("sweep-problem", &["workload.0", "written out"]).await?;
+        page.expect_text("sweep-problem", &["workload.0", "written out"]).await?;
         // The page also explains when a scenario has nothing to race.
         page.type_text("\u{e00c}").await?;
         page.choose("scenario", "first-election").await?;
-        page.ask::<()>("document.activeElement.blur()", Vec::new()).await?;
+        page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.type_text("v").await?;
-        page.says("note", &["no tasks and workers to race"]).await?;
+        page.expect_text("note", &["no tasks and workers to race"]).await?;
         Ok(())
     })
     .await
@@ -201,14 +203,14 @@ async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
     visit("a_worker_that_cannot_be_loaded", async |page| {
         page.open("").await?;
         let script = "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";
-        page.ask::<()>(script, Vec::new()).await?;
+        page.evaluate::<()>(script, Vec::new()).await?;
         page.type_text("v").await?;
         page.click("race-sweep").await?;
         page.click("sweep-start").await?;
-        page.says("sweep-failed", &["The sweep failed"]).await?;
+        page.expect_text("sweep-failed", &["The sweep failed"]).await?;
         page.find("sweep-start").await?;
         // The browser's console error about the missing worker is expected.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }

@@ -1,7 +1,7 @@
 //! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and spares have metrics.
 
-use crate::accessibility::{axe, look};
-use crate::harness::{Page, few, visit};
+use crate::accessibility::{axe, check_accessibility};
+use crate::harness::{Page, sample_evenly, visit};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use switchyard::clock::Time;
@@ -11,44 +11,46 @@ pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
 }
 
 async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
-    page.until(id, async || Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|number| predicate(*number)).map(drop)))
-        .await
+    page.wait_for(id, async || {
+        Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|number| predicate(*number)).map(drop))
+    })
+    .await
 }
 
 pub async fn is_accessible(page: &Page, description: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
-    look(page, &axe, description).await
+    check_accessibility(page, &axe, description).await
 }
 
 #[tokio::test]
 async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
     visit("three_clicks", async |page| {
-        page.as_a_newcomer_to_the_cluster().await?;
-        for (width, height) in few(1, [(1440, 900), (390, 844)]) {
-            page.size(width, height).await?;
+        page.simulate_first_visit_with_cluster_view().await?;
+        for (width, height) in sample_evenly(1, [(1440, 900), (390, 844)]) {
+            page.set_viewport(width, height).await?;
             page.open("").await?;
             page.choose("scenario", "retry-storm").await?;
             until_number(page, "goodput", |rate| rate > 40.0).await?;
-            page.says("lead-do", &["Stall w1 for 1"]).await?;
+            page.expect_text("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;
-            page.says("lead", &["the outage is not"]).await?;
+            page.expect_text("lead", &["the outage is not"]).await?;
             until_number(page, "goodput", |rate| rate == 0.0).await?;
             until_number(page, "served", |rate| rate > 80.0).await?;
             ensure!(
-                page.ask::<bool>("return !!document.querySelector('.card .chip.age-3')", Vec::new()).await?,
+                page.evaluate::<bool>("return !!document.querySelector('.card .chip.age-3')", Vec::new()).await?,
                 "no grey task"
             );
-            page.says("lead-do", &["Last in, first out"]).await?;
+            page.expect_text("lead-do", &["Last in, first out"]).await?;
             page.click("lead-do").await?;
-            page.says("lead", &["in time again"]).await?;
+            page.expect_text("lead", &["in time again"]).await?;
             until_number(page, "goodput", |rate| rate > 50.0).await?;
             let in_sight = "const box = document.querySelector('.board .chart').getBoundingClientRect();
                 return box.top > 0 && box.bottom < innerHeight - 60 && box.right < innerWidth";
-            ensure!(page.ask::<bool>(in_sight, Vec::new()).await?, "{width} px: the chart is out of sight");
+            ensure!(page.evaluate::<bool>(in_sight, Vec::new()).await?, "{width} px: the chart is out of sight");
         }
         page.play(false).await?;
         page.find("stall-length").await?.send_keys(&Key::Home).await?;
-        page.says("stall", &["100 ms"]).await?;
+        page.expect_text("stall", &["100 ms"]).await?;
         is_accessible(page, "the board").await
     })
     .await
@@ -63,18 +65,18 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
         for (lane, name) in
             ["As it is", "jitter", "budget", "breaker", "Short queue", "Last in"].into_iter().enumerate()
         {
-            page.says(&format!("lane-{lane}-name"), &[name]).await?;
+            page.expect_text(&format!("lane-{lane}-name"), &[name]).await?;
         }
         for (lane, outage) in [(0, "19"), (1, "19"), (4, "1 s")] {
             let script = format!(
                 "return document.querySelector('[data-testid=lane-{lane}-clients_outage] dd')?.textContent ?? ''"
             );
-            page.until(outage, async || {
-                Ok(page.ask::<String>(&script, Vec::new()).await?.starts_with(outage).then_some(()))
+            page.wait_for(outage, async || {
+                Ok(page.evaluate::<String>(&script, Vec::new()).await?.starts_with(outage).then_some(()))
             })
             .await?;
         }
-        page.says("race-verdict", &["Fewest failed"]).await?;
+        page.expect_text("race-verdict", &["Fewest failed"]).await?;
         is_accessible(page, "the race").await
     })
     .await
@@ -85,12 +87,12 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
 async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Result<()> {
     visit("a_failed_request", async |page| {
         open_at(page, "breaker-or-outage", 7).await?;
-        page.says("patience", &["gave up", "breaker open"]).await?;
+        page.expect_text("patience", &["gave up", "breaker open"]).await?;
         page.click("tab-resilience").await?;
         page.click("failure").await?;
-        page.says("why-chain", &["own circuit breaker is open", "gobreaker"]).await?;
-        page.ask::<()>("document.querySelectorAll('[data-testid=failure]')[1].click()", Vec::new()).await?;
-        page.says("why-chain", &["no server can be reached"]).await?;
+        page.expect_text("why-chain", &["own circuit breaker is open", "gobreaker"]).await?;
+        page.evaluate::<()>("document.querySelectorAll('[data-testid=failure]')[1].click()", Vec::new()).await?;
+        page.expect_text("why-chain", &["no server can be reached"]).await?;
         is_accessible(page, "the panel").await
     })
     .await
@@ -103,11 +105,11 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
         open_at(page, "detect-timeout", 19).await?;
         page.set_speed("+", "5×").await?;
         page.click("tab-resilience").await?;
-        page.says("detector-messages", &["1.0"]).await?;
+        page.expect_text("detector-messages", &["1.0"]).await?;
         page.choose("detect-0", "swim").await?;
         page.choose("heal-0", "restart").await?;
         page.play(true).await?;
-        page.says("healing", &["restarted × 1"]).await?;
+        page.expect_text("healing", &["restarted × 1"]).await?;
         page.play(false).await?;
         page.find("suspicion").await?;
         is_accessible(page, "detection").await?;
@@ -118,10 +120,10 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
             ("cold-standby", 9_000_000, "formula", "99.68"),
             ("retry-layers", 9, "layers", "database ×"),
         ];
-        for (key, seconds, id, expected) in few(1, others) {
+        for (key, seconds, id, expected) in sample_evenly(1, others) {
             open_at(page, key, seconds).await?;
             page.click("tab-resilience").await?;
-            page.says(id, &[expected]).await?;
+            page.expect_text(id, &[expected]).await?;
             is_accessible(page, key).await?;
         }
         Ok(())

@@ -10,7 +10,7 @@ use switchyard::link;
 use crate::{
     files::open_file,
     harness::{Page, scratch, visit},
-    page::Moment,
+    page::PageSnapshot,
     sharing::fingerprint,
 };
 
@@ -20,30 +20,31 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         page.click("tab-metrics").await?;
         // The URL is updated after a short delay.
-        let has_tab = async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|value| value == "metrics")));
-        let saved_link = page.until("the tab in the address", has_tab).await?;
+        let has_tab =
+            async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|value| value == "metrics")));
+        let saved_link = page.wait_for("the tab in the address", has_tab).await?;
         page.press_with_control('s').await?;
-        page.says("note", &["Saved: "]).await?;
+        page.expect_text("note", &["Saved: "]).await?;
 
         page.open("").await?;
         page.play(false).await?;
-        sheet(page).await?;
-        page.says("saved-list", &["1 thing done by hand", &shown.time]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("saved-list", &["1 thing done by hand", &shown.time]).await?;
         page.fill("run-name", "Mine <b>").await?;
         page.press(&[Key::Enter]).await?;
-        page.says("saved-said", &["Renamed: Mine <b>"]).await?;
+        page.expect_text("saved-said", &["Renamed: Mine <b>"]).await?;
 
         page.open("").await?;
         page.play(false).await?;
-        sheet(page).await?;
+        open_saved_runs(page).await?;
         ensure!(names(page).await? == ["Mine <b>"], "{:?}", names(page).await?);
         page.click("open-run").await?;
-        shows(page, &shown, &hash).await?;
+        wait_for_snapshot(page, &shown, &hash).await?;
         ensure!(page.text("saved-sheet").await?.is_none(), "the sheet lies over the run that it opened");
-        page.until("what was looked at", async || Ok((page.link().await? == saved_link).then_some(()))).await?;
+        page.wait_for("what was looked at", async || Ok((page.link().await? == saved_link).then_some(()))).await?;
         // A second save derives its name from the first.
         page.press_with_control('s').await?;
-        page.says("note", &["Saved: Mine <b> 2"]).await?;
+        page.expect_text("note", &["Saved: Mine <b> 2"]).await?;
         Ok(())
     })
     .await
@@ -55,12 +56,12 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
     visit("saved_runs_leave_as_files_and_come_back", async |page| {
         let folder = downloads(page, "saved_runs_leave_as_files").await?;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
-        sheet(page).await?;
-        page.says("saved-none", &["Nothing is saved yet"]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         for name in ["First", "Second"] {
             page.fill("save-name", name).await?;
             page.press(&[Key::Enter]).await?;
-            page.says("saved-said", &["Saved", name]).await?;
+            page.expect_text("saved-said", &["Saved", name]).await?;
         }
         ensure!(names(page).await? == ["Second", "First"], "{:?}", names(page).await?);
 
@@ -68,36 +69,36 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
         let single_run = downloaded(page, &folder, "Second.switchyard").await?;
         ensure!(link::decode(&single_run)?.inputs().len() == 1, "the file is not the run's link");
         page.click("export-runs").await?;
-        let status = page.says("saved-said", &["switchyard-"]).await?;
+        let status = page.expect_text("saved-said", &["switchyard-"]).await?;
         let bundle_name = status.split_whitespace().last().context("the file has a name")?;
         downloaded(page, &folder, bundle_name).await?;
 
         // Deleted, put back, and deleted again.
         page.click("delete-run").await?;
-        page.says("saved-said", &["Deleted: Second"]).await?;
-        page.until("one run", async || Ok((names(page).await? == ["First"]).then_some(()))).await?;
+        page.expect_text("saved-said", &["Deleted: Second"]).await?;
+        page.wait_for("one run", async || Ok((names(page).await? == ["First"]).then_some(()))).await?;
         page.click("restore").await?;
-        page.until("both runs", async || Ok((names(page).await?.len() == 2).then_some(()))).await?;
+        page.wait_for("both runs", async || Ok((names(page).await?.len() == 2).then_some(()))).await?;
         for remaining in [1, 0] {
             page.click("delete-run").await?;
-            page.until("a run less", async || Ok((names(page).await?.len() == remaining).then_some(()))).await?;
+            page.wait_for("a run less", async || Ok((names(page).await?.len() == remaining).then_some(()))).await?;
         }
-        page.says("saved-none", &["Nothing is saved yet"]).await?;
+        page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
 
         let path = folder.join(bundle_name);
         let input = page.find("import-runs").await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
-        page.says("saved-said", &["2 runs imported"]).await?;
-        page.until("both runs", async || Ok((names(page).await? == ["Second", "First"]).then_some(()))).await?;
+        page.expect_text("saved-said", &["2 runs imported"]).await?;
+        page.wait_for("both runs", async || Ok((names(page).await? == ["Second", "First"]).then_some(()))).await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
-        page.says("saved-said", &["0 runs imported", "2 were there already"]).await?;
+        page.expect_text("saved-said", &["0 runs imported", "2 were there already"]).await?;
 
         // An exported run opens like any other file, even in a fresh browser profile.
         let other = page.another().await?;
         other.open("").await?;
         open_file(&other, "Second.switchyard", single_run.as_bytes()).await?;
-        shows(&other, &shown, &hash).await?;
-        ensure!(other.complaints().await?.is_empty());
+        wait_for_snapshot(&other, &shown, &hash).await?;
+        ensure!(other.console_problems().await?.is_empty());
         Ok(())
     })
     .await
@@ -109,22 +110,22 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
     visit("a_crashed_tab_offers_what_it_held", async |page| {
         let spare = page.client.new_window(true).await?.handle;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
-        until_kept(page, &shown).await?;
+        until_autosaved(page, &shown).await?;
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare.clone()).await?;
         page.open("").await?;
-        page.says("offer", &["Continue where you left", &shown.time]).await?;
+        page.expect_text("offer", &["Continue where you left", &shown.time]).await?;
         page.click("take-offer").await?;
-        shows(page, &shown, &hash).await?;
+        wait_for_snapshot(page, &shown, &hash).await?;
         ensure!(page.text("offer").await?.is_none(), "what was taken is still offered");
 
         // Another tab offers to restore this tab's run only after this tab has closed, and only once.
         let third = page.client.new_window(true).await?.handle;
         page.client.switch_to_window(third.clone()).await?;
         page.open("").await?;
-        sheet(page).await?;
-        page.says("saved-none", &["Nothing is saved yet"]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         ensure!(page.text("left-list").await?.is_none(), "a tab that is there counts as gone");
         page.client.switch_to_window(spare).await?;
         page.client.close_window().await?;
@@ -132,14 +133,14 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         page.open("").await?;
         page.find("offer").await?;
         page.type_text("k").await?;
-        page.until("no offer", async || Ok(page.text("offer").await?.is_none().then_some(()))).await?;
+        page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(()))).await?;
         until_declined(page).await?;
         page.open("").await?;
-        sheet(page).await?;
-        page.says("left-list", &[&shown.time]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("left-list", &[&shown.time]).await?;
         ensure!(page.text("offer").await?.is_none(), "it is offered twice");
         page.click("open-run").await?;
-        shows(page, &shown, &hash).await
+        wait_for_snapshot(page, &shown, &hash).await
     })
     .await
 }
@@ -153,20 +154,20 @@ async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() 
         page.set_speed("-", "1/10×").await?;
         page.play(true).await?;
         page.click("crash-leader").await?;
-        until_kept_at(page, |at| at >= shown.seconds(), 2).await?;
+        until_autosaved_at(page, |at| at >= shown.seconds(), 2).await?;
         page.client.refresh().await?;
-        page.says("offer", &["Continue where you left"]).await?;
+        page.expect_text("offer", &["Continue where you left"]).await?;
         page.click("take-offer").await?;
-        page.until("both deeds", async || Ok((page.link().await?.inputs().len() == 2).then_some(()))).await?;
+        page.wait_for("both deeds", async || Ok((page.link().await?.inputs().len() == 2).then_some(()))).await?;
 
         // While paused, the URL holds the whole state, so no recovery is offered and autosaving continues.
-        page.until("it to be kept as the address has it", async || {
-            Ok(kept(page).await?.iter().any(|text| text.contains("\"whole\":true")).then_some(()))
+        page.wait_for("it to be kept as the address has it", async || {
+            Ok(stored_entries(page).await?.iter().any(|text| text.contains("\"whole\":true")).then_some(()))
         })
         .await?;
         page.client.refresh().await?;
-        sheet(page).await?;
-        page.says("saved-none", &["Nothing is saved yet"]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
         ensure!(page.text("offer").await?.is_none() && page.text("left-list").await?.is_none());
         Ok(())
     })
@@ -189,14 +190,14 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
         other.find("stage").await?;
         other.type_text("x").await?;
         other
-            .until("the leader to be gone", async || {
-                Ok((other.ask::<usize>(CRASHED, Vec::new()).await? > 0).then_some(()))
+            .wait_for("the leader to be gone", async || {
+                Ok((other.evaluate::<usize>(CRASHED, Vec::new()).await? > 0).then_some(()))
             })
             .await?;
         other.open("").await?;
-        sheet(&other).await?;
-        other.says("saved-none", &["Nothing is saved yet"]).await?;
-        let stored: Vec<String> = kept(&other).await?;
+        open_saved_runs(&other).await?;
+        other.expect_text("saved-none", &["Nothing is saved yet"]).await?;
+        let stored: Vec<String> = stored_entries(&other).await?;
         ensure!(stored.is_empty(), "{stored:?}");
         Ok(())
     })
@@ -213,21 +214,21 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
         let table = format!("arrival,length\n{}", rows.collect::<String>());
         page.open("").await?;
         open_file(page, "many.csv", table.as_bytes()).await?;
-        page.says("inspector", &["many.csv"]).await?;
+        page.expect_text("inspector", &["many.csv"]).await?;
         page.play(false).await?;
         page.scrub(0.01).await?;
-        let shown = page.moment().await?;
+        let shown = page.snapshot().await?;
         let hash = fingerprint(page).await?;
         page.click("share").await?;
-        page.says("offer", &["Nothing was copied", " characters", "32000"]).await?;
+        page.expect_text("offer", &["Nothing was copied", " characters", "32000"]).await?;
         page.click("take-offer").await?;
-        let note = page.says("note", &["Saved as the file"]).await?;
+        let note = page.expect_text("note", &["Saved as the file"]).await?;
         let text = downloaded(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
         ensure!(text.len() > 32_000, "{} characters", text.len());
         let other = page.another().await?;
         other.open("").await?;
         open_file(&other, "many.switchyard", text.as_bytes()).await?;
-        shows(&other, &shown, &hash).await?;
+        wait_for_snapshot(&other, &shown, &hash).await?;
         Ok(())
     })
     .await
@@ -243,13 +244,13 @@ async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
         page.chromium("Page.addScriptToEvaluateOnNewDocument", refuse).await?;
         run_with_a_crash(page, 0.05).await?;
         page.press_with_control('s').await?;
-        page.says("offer", &["Not saved", "does not let the page keep anything"]).await?;
+        page.expect_text("offer", &["Not saved", "does not let the page keep anything"]).await?;
         page.click("take-offer").await?;
-        let note = page.says("note", &["Saved as the file"]).await?;
+        let note = page.expect_text("note", &["Saved as the file"]).await?;
         let text = downloaded(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
         ensure!(link::decode(&text)?.inputs().len() == 1);
-        sheet(page).await?;
-        page.says("saved-said", &["does not let the page keep anything", "Save as a file"]).await?;
+        open_saved_runs(page).await?;
+        page.expect_text("saved-said", &["does not let the page keep anything", "Save as a file"]).await?;
         Ok(())
     })
     .await
@@ -264,79 +265,83 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
         page.chromium("Storage.overrideQuotaForOrigin", json!({ "origin": origin, "quotaSize": 1 })).await?;
         run_with_a_crash(page, 0.05).await?;
         page.press_with_control('s').await?;
-        page.says("offer", &["Not saved", "no room left"]).await?;
+        page.expect_text("offer", &["Not saved", "no room left"]).await?;
         page.chromium("Storage.overrideQuotaForOrigin", json!({ "origin": origin })).await?;
         page.press_with_control('s').await?;
-        page.says("note", &["Saved: "]).await?;
+        page.expect_text("note", &["Saved: "]).await?;
         Ok(())
     })
     .await
 }
 
 /// Crashes a worker in the default scenario and seeks to `fraction` of the timeline. Returns the page's state and fingerprint.
-async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(Moment, String)> {
+async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(PageSnapshot, String)> {
     page.open_and_pause().await?;
     page.scrub(0.03).await?;
     page.click("worker-w2").await?;
     page.click("crash").await?;
     page.press(&[Key::Escape]).await?;
     page.scrub(fraction).await?;
-    Ok((page.moment().await?, fingerprint(page).await?))
+    Ok((page.snapshot().await?, fingerprint(page).await?))
 }
 
 /// Opens the dialog of saved runs, and waits until its list has loaded.
-/*>>open_saved_runs*/ async fn sheet(page: &Page) -> Result<()> {
+async fn open_saved_runs(page: &Page) -> Result<()> {
     page.find("stage").await?;
     page.type_text("j").await?;
     page.find("saved-sheet").await?;
     let read = "return document.querySelector('[data-testid=saved-list], [data-testid=saved-none], .saved-said .bad') !== null";
-    page.until("the list", async || Ok(page.ask::<bool>(read, Vec::new()).await?.then_some(()))).await
+    page.wait_for("the list", async || Ok(page.evaluate::<bool>(read, Vec::new()).await?.then_some(()))).await
 }
 
 /// Returns the names of the saved runs.
 async fn names(page: &Page) -> Result<Vec<String>> {
-    page.ask("return [...document.querySelectorAll('[data-testid=run-name]')].map((field) => field.value)", Vec::new())
-        .await
+    page.evaluate(
+        "return [...document.querySelectorAll('[data-testid=run-name]')].map((field) => field.value)",
+        Vec::new(),
+    )
+    .await
 }
 
 /// Waits until the page's state equals `expected`, and checks that its fingerprint is `hash`.
-/*>>wait_for_snapshot*/ async fn shows(page: &Page, expected: &Moment, hash: &str) -> Result<()> {
-    let poll = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot == expected));
-    let waited = page.until("the saved moment", poll).await;
-    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.moment().await?);
+async fn wait_for_snapshot(page: &Page, expected: &PageSnapshot, hash: &str) -> Result<()> {
+    let poll = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot == expected));
+    let waited = page.wait_for("the saved moment", poll).await;
+    ensure!(waited.is_ok(), "expected {expected:?}, and the page shows {:?}", page.snapshot().await?);
     ensure!(fingerprint(page).await? == hash, "the fingerprints differ");
     ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
     Ok(())
 }
 
 /// Returns the raw entries of the page's IndexedDB store.
-/*>>stored_entries*/ async fn kept(page: &Page) -> Result<Vec<String>> {
-    let found = page.client.execute_async(KEPT, Vec::new()).await?;
+async fn stored_entries(page: &Page) -> Result<Vec<String>> {
+    let found = page.client.execute_async(READ_STORE, Vec::new()).await?;
     Ok(serde_json::from_value(found)?)
 }
 
-/*>>until_autosaved*/ async fn until_kept(page: &Page, shown: &Moment) -> Result<()> {
-    until_kept_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
+async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
+    until_autosaved_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
 }
 
 /// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies `is_expected_time`.
-/*>>until_autosaved_at*/ async fn until_kept_at(page: &Page, is_expected_time: impl Fn(f64) -> bool, action_count: u64) -> Result<()> {
-    page.until("the state to be kept", async || {
-        let stored = kept(page).await?;
+async fn until_autosaved_at(page: &Page, is_expected_time: impl Fn(f64) -> bool, action_count: u64) -> Result<()> {
+    page.wait_for("the state to be kept", async || {
+        let stored = stored_entries(page).await?;
         let entries = stored.iter().filter_map(|text| serde_json::from_str::<serde_json::Value>(text).ok());
         let at = |entry: &serde_json::Value| {
             let span = entry["at"].as_str()?.parse::<switchyard::clock::Duration>().ok()?;
             Some(span.0 as f64 / 1e6)
         };
-        let mut autosaves = entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count));
+        let mut autosaves =
+            entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count));
         Ok(autosaves.any(|entry| at(&entry).is_some_and(&is_expected_time)).then_some(()))
     })
     .await
 }
 
 async fn until_declined(page: &Page) -> Result<()> {
-    page.until("the state to be declined", async || {
-        Ok(kept(page).await?.iter().any(|text| text.contains("\"declined\":true")).then_some(()))
+    page.wait_for("the state to be declined", async || {
+        Ok(stored_entries(page).await?.iter().any(|text| text.contains("\"declined\":true")).then_some(()))
     })
     .await
 }
@@ -357,13 +362,15 @@ async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
 async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
     let file = folder.join(name);
     let read = async || Ok(fs::read_to_string(&file).ok().filter(|text| !text.is_empty()));
-    let text = page.until(name, read).await;
-    text.with_context(|| format!("there is {:?}", fs::read_dir(folder).map(|entries| entries.flatten().collect::<Vec<_>>())))
+    let text = page.wait_for(name, read).await;
+    text.with_context(|| {
+        format!("there is {:?}", fs::read_dir(folder).map(|entries| entries.flatten().collect::<Vec<_>>()))
+    })
 }
 
 const CRASHED: &str = "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
-/*>>READ_STORE*/ const KEPT: &str = r#"
+const READ_STORE: &str = r#"
 const done = arguments[arguments.length - 1];
 // Opening it would make it.
 indexedDB.databases().then((known) => {

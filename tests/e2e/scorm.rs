@@ -11,18 +11,19 @@ use serde_json::{Value, json};
 use switchyard::exercise::{self, Assignment};
 use xtask::{scope::needed, server::Server, tools};
 
-use crate::accessibility::{axe, look};
-use crate::clip::KEEP;
+use crate::accessibility::{axe, check_accessibility};
+use crate::clip::CAPTURE_DOWNLOAD;
 use crate::harness::{Page, root, scratch, visit};
 
 const GUIDE: &str = "embed/guide/en/scorm.html";
 
 /// A custom exercise that [`solve`] also solves.
-/*>>CUSTOM_EXERCISE*/ const OWN: &str = "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
+const CUSTOM_EXERCISE: &str =
+    "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
 
 /// Script prelude that binds `lesson` to the document in the LMS's iframe, and `figure` to its exercise.
-/*>>LESSON_PRELUDE*/ const WITHIN: &str = "const lesson = document.querySelector('iframe').contentDocument;
+const LESSON_PRELUDE: &str = "const lesson = document.querySelector('iframe').contentDocument;
     const figure = lesson.querySelector('.exercise switchyard-figure');";
 
 /// Script prelude that defines `one`, which finds an element of the figure by its test ID. Must follow [`LESSON_PRELUDE`].
@@ -30,15 +31,15 @@ const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
     figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${id}]`);";
 
 /// Saves the package that the form describes, validates and unpacks it, and serves it together with a test LMS.
-/*>>pack_and_serve*/ async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
-    page.ask::<()>(KEEP, vec![]).await?;
+async fn pack_and_serve(page: &Page, tools: &Path, name: &str) -> Result<Server> {
+    page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
     page.click("scorm-save").await?;
-    page.says("scorm-status", &["Saved"]).await?;
+    page.expect_text("scorm-status", &["Saved"]).await?;
     let read = "const reader = new FileReader(); reader.readAsDataURL(window.kept);
         return new Promise((done) => reader.onload = () => done(reader.result.split(',')[1]))";
     let folder = scratch()?.join(name);
     let zip = folder.with_extension("zip");
-    fs::write(&zip, BASE64_STANDARD.decode(page.ask::<String>(read, vec![]).await?)?)?;
+    fs::write(&zip, BASE64_STANDARD.decode(page.evaluate::<String>(read, vec![]).await?)?)?;
     let script = root()?.join("tests/e2e/scorm/unpack.mjs");
     let unpacked = Command::new("node").args([&script, tools, &zip, &folder]).output()?;
     ensure!(unpacked.status.success(), "{}", String::from_utf8_lossy(&unpacked.stderr));
@@ -48,16 +49,16 @@ const EDITOR: &str = "figure.scrollIntoView(); const one = (id) =>
 /// Launches the package for a student whose LMS data is `record`.
 async fn launch(page: &Page, course: &Server, record: &Value) -> Result<()> {
     page.client.goto(&course.address()).await?;
-    page.ask("return launch(arguments[0])", vec![record.clone()]).await
+    page.evaluate("return launch(arguments[0])", vec![record.clone()]).await
 }
 
 /// Waits until the LMS has committed `status` and `score`, and returns the whole record.
-/*>>wait_for_commit*/ async fn reported(page: &Page, status: &str, score: u32) -> Result<Value> {
+async fn wait_for_commit(page: &Page, status: &str, score: u32) -> Result<Value> {
     let is_expected =
         |cmi: &Value| cmi["core"]["lesson_status"] == status && cmi["core"]["score"]["raw"] == json!(score.to_string());
-    let poll = async || Ok(Some(page.ask::<Value>("return window.committed", vec![]).await?).filter(is_expected));
-    let record = page.until(&format!("{status} with {score}"), poll).await?;
-    let errors: Vec<String> = page.ask("return window.errors", vec![]).await?;
+    let poll = async || Ok(Some(page.evaluate::<Value>("return window.committed", vec![]).await?).filter(is_expected));
+    let record = page.wait_for(&format!("{status} with {score}"), poll).await?;
+    let errors: Vec<String> = page.evaluate("return window.errors", vec![]).await?;
     ensure!(errors.is_empty(), "the runtime refused {errors:?}");
     Ok(record)
 }
@@ -65,7 +66,7 @@ async fn launch(page: &Page, course: &Server, record: &Value) -> Result<()> {
 /// Answers every prediction of the lesson correctly.
 async fn predict(page: &Page) -> Result<()> {
     let script = format!(
-        "{WITHIN} for (const question of lesson.querySelectorAll('.question')) {{
+        "{LESSON_PRELUDE} for (const question of lesson.querySelectorAll('.question')) {{
             const answer = question.querySelector('details[data-right]');
             question.querySelector(`input[value='${{answer.dataset.right}}']`).click();
             // Without its link a question tells the answer at once, and plays no figure first.
@@ -73,34 +74,34 @@ async fn predict(page: &Page) -> Result<()> {
             answer.open = true;
         }}"
     );
-    page.ask(&script, vec![]).await
+    page.evaluate(&script, vec![]).await
 }
 
 /// Starts the figure of a code exercise, and returns the text in its editor.
 async fn editor_source(page: &Page) -> Result<String> {
-    page.ask::<()>(&format!("{WITHIN} {EDITOR} return figure.start().then(() => null)"), vec![]).await?;
-    let read = format!("{WITHIN} {EDITOR} return one('script')?.value");
-    page.until("the editor", async || page.ask::<Option<String>>(&read, vec![]).await).await
+    page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} return figure.start().then(() => null)"), vec![]).await?;
+    let read = format!("{LESSON_PRELUDE} {EDITOR} return one('script')?.value");
+    page.wait_for("the editor", async || page.evaluate::<Option<String>>(&read, vec![]).await).await
 }
 
 /// Replaces the text in the editor of a code exercise.
 async fn type_source(page: &Page, source: &str) -> Result<()> {
     let script = format!(
-        "{WITHIN} {EDITOR} one('script').focus(); one('script').value = arguments[0];
+        "{LESSON_PRELUDE} {EDITOR} one('script').focus(); one('script').value = arguments[0];
         one('script').dispatchEvent(new Event('input', {{ bubbles: true }}))"
     );
-    page.ask(&script, vec![json!(source)]).await
+    page.evaluate(&script, vec![json!(source)]).await
 }
 
 /// Solves the exercise of the `queues` lesson in the packaged simulator.
 async fn solve(page: &Page) -> Result<()> {
     let script = format!(
-        "{WITHIN} figure.scrollIntoView(); return (async () => {{
+        "{LESSON_PRELUDE} figure.scrollIntoView(); return (async () => {{
             await figure.pause(); await figure.seek(5); await figure.act('pause: server');
             await figure.seek(16); await figure.act('resume: server'); await figure.seek(60);
         }})()"
     );
-    page.ask(&script, vec![]).await
+    page.evaluate(&script, vec![]).await
 }
 
 #[tokio::test]
@@ -109,25 +110,25 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
     visit("scorm", async |page| {
         page.load(GUIDE).await?;
         page.choose("scorm-lesson", "queues").await?;
-        let course = packed(page, &tools, "scorm-lesson").await?;
+        let course = pack_and_serve(page, &tools, "scorm-lesson").await?;
         if let Some(axe) = axe()? {
-            look(page, &axe, GUIDE).await?;
+            check_accessibility(page, &axe, GUIDE).await?;
         }
         launch(page, &course, &json!({})).await?;
-        reported(page, "incomplete", 0).await?;
+        wait_for_commit(page, "incomplete", 0).await?;
         predict(page).await?;
-        let halfway = reported(page, "incomplete", 50).await?;
+        let halfway = wait_for_commit(page, "incomplete", 50).await?;
 
         // Progress belongs to the LMS record: another student in the same browser starts from scratch, and the first one resumes.
         launch(page, &course, &json!({})).await?;
-        reported(page, "incomplete", 0).await?;
+        wait_for_commit(page, "incomplete", 0).await?;
         launch(page, &course, &json!({ "suspend_data": halfway["suspend_data"] })).await?;
         solve(page).await?;
-        let record = reported(page, "completed", 100).await?;
+        let record = wait_for_commit(page, "completed", 100).await?;
         let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(exercise::verify(stored["code"].as_str().unwrap_or_default()).is_ok(), "{stored}");
-        page.ask::<()>("document.querySelector('iframe').remove()", vec![]).await?;
-        ensure!(page.ask::<bool>("return API.isTerminated()", vec![]).await?, "the session did not end");
+        page.evaluate::<()>("document.querySelector('iframe').remove()", vec![]).await?;
+        ensure!(page.evaluate::<bool>("return API.isTerminated()", vec![]).await?, "the session did not end");
         Ok(())
     })
     .await
@@ -146,21 +147,21 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
                 page.fill("scorm-title", "<b>Queues</b> & \"$&\"").await?;
                 page.fill("scorm-link", "https://example.org/").await?;
                 page.click("scorm-save").await?;
-                page.says("scorm-status", &["no exercise"]).await?;
+                page.expect_text("scorm-status", &["no exercise"]).await?;
                 page.fill("scorm-link", "play/#exercise=e1.cut").await?;
                 page.click("scorm-save").await?;
                 let is_refused = "return document.querySelector('.scorm .failed')?.textContent.includes('exercise=') === false || null";
-                page.until("a refusal", async || page.ask::<Option<bool>>(is_refused, vec![]).await).await?;
-                let link = Assignment::parse(OWN).map_err(Error::msg)?.link();
+                page.wait_for("a refusal", async || page.evaluate::<Option<bool>>(is_refused, vec![]).await).await?;
+                let link = Assignment::parse(CUSTOM_EXERCISE).map_err(Error::msg)?.link();
                 page.fill("scorm-link", &format!("{}play/#exercise={link}", page.address)).await?;
             }
-            let course = packed(page, &tools, "scorm-exercise").await?;
+            let course = pack_and_serve(page, &tools, "scorm-exercise").await?;
             launch(page, &course, &json!({})).await?;
-            reported(page, "incomplete", 0).await?;
-            let others = format!("{WITHIN} return lesson.querySelectorAll('.question, h1 b').length");
-            ensure!(page.ask::<u32>(&others, vec![]).await? == 0, "{kind}: there is more than the exercise");
+            wait_for_commit(page, "incomplete", 0).await?;
+            let others = format!("{LESSON_PRELUDE} return lesson.querySelectorAll('.question, h1 b').length");
+            ensure!(page.evaluate::<u32>(&others, vec![]).await? == 0, "{kind}: there is more than the exercise");
             solve(page).await?;
-            reported(page, "completed", 100).await?;
+            wait_for_commit(page, "completed", 100).await?;
         }
         Ok(())
     })
@@ -174,10 +175,11 @@ async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
     visit("scorm_laboratory", async |page| {
         page.load(GUIDE).await?;
         page.choose("scorm-lesson", "linearizable").await?;
-        let course = packed(page, &tools, "scorm-laboratory").await?;
+        let course = pack_and_serve(page, &tools, "scorm-laboratory").await?;
         launch(page, &course, &json!({})).await?;
-        let start = format!("{WITHIN} return lesson.querySelector('[views=operations]').start().then(() => null)");
-        page.ask(&start, vec![]).await
+        let start =
+            format!("{LESSON_PRELUDE} return lesson.querySelector('[views=operations]').start().then(() => null)");
+        page.evaluate(&start, vec![]).await
     })
     .await
 }
@@ -191,7 +193,7 @@ async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Res
             const text = written({ version: 1, guesses: { q: 1 }, solved: true, code: 'x'.repeat(length) });
             return [text.length <= 4096, read(text).solved, read(text).code?.length ?? 0];
         }))";
-        let stored: Value = page.ask(script, vec![json!(format!("{}scorm/record.js", page.address))]).await?;
+        let stored: Value = page.evaluate(script, vec![json!(format!("{}scorm/record.js", page.address))]).await?;
         ensure!(stored == json!([[true, true, 4000], [true, true, 0]]), "{stored}");
         Ok(())
     })
@@ -207,15 +209,15 @@ async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -
         page.load(GUIDE).await?;
         page.choose("scorm-kind", "coding").await?;
         page.choose("scorm-coding", "write-shortest").await?;
-        let course = packed(page, &tools, "scorm-coding").await?;
+        let course = pack_and_serve(page, &tools, "scorm-coding").await?;
         let source = async |student: &str| {
             launch(page, &course, &json!({ "core": { "student_id": student } })).await?;
             editor_source(page).await
         };
         let start = source("s1").await?;
         type_source(page, solution).await?;
-        page.ask::<()>(&format!("{WITHIN} {EDITOR} one('run-tests').click()"), vec![]).await?;
-        let record = reported(page, "completed", 100).await?;
+        page.evaluate::<()>(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()"), vec![]).await?;
+        let record = wait_for_commit(page, "completed", 100).await?;
         let stored: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
         ensure!(stored["script"] == solution, "{stored}");
         ensure!([source("s2").await?, source("s1").await?] == [&*start, solution]);

@@ -7,21 +7,21 @@ use switchyard::clock::Time;
 use switchyard::link::Link;
 use switchyard::script::{Role, Script};
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, visit};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
 /// Waits until the editor contains `source`. The text area is filled only after it has been rendered.
 async fn has_source(page: &Page, source: &str) -> Result<()> {
-    page.until(source, async || Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source)))
+    page.wait_for(source, async || Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source)))
         .await
         .map(drop)
 }
 
 async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
     let script = "return performance.getEntriesByType('resource').some((it) => it.name.endsWith('_script.wasm'))";
-    page.ask(script, Vec::new()).await
+    page.evaluate(script, Vec::new()).await
 }
 
 #[tokio::test]
@@ -32,7 +32,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.find("write").await?;
         ensure!(!has_fetched_the_interpreter(page).await?, "a page without a script fetched the interpreter");
         page.click("write").await?;
-        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
         ensure!(has_fetched_the_interpreter(page).await?, "the interpreter's file has another name");
 
         page.fill("script", "fn key(task, now) {").await?;
@@ -40,23 +40,23 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.type_text("task.wrok").await?;
         page.press(&[Key::Enter]).await?;
         page.type_text("}").await?;
-        page.says("script-fault", &["Line 2", "wrok"]).await?;
-        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.expect_text("script-fault", &["Line 2", "wrok"]).await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
         if let Some(axe) = axe()? {
-            look(page, &axe, "the script editor").await?;
+            check_accessibility(page, &axe, "the script editor").await?;
         }
         page.click("script-fix").await?;
-        page.says("rival-0-0", &["5.6 s"]).await?;
+        page.expect_text("rival-0-0", &["5.6 s"]).await?;
         has_source(page, SJF).await?;
         page.press(&[Key::Escape, Key::Tab]).await?;
-        ensure!(page.ask::<bool>("return document.activeElement.id != 'script'", Vec::new()).await?, "no way out");
+        ensure!(page.evaluate::<bool>("return document.activeElement.id != 'script'", Vec::new()).await?, "no way out");
 
         page.click("share").await?;
         let second_page = page.another().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
-        second_page.says("rivals-verdict", &["same figures", "Shortest job first"]).await?;
+        second_page.expect_text("rivals-verdict", &["same figures", "Shortest job first"]).await?;
         has_source(&second_page, SJF).await?;
-        second_page.says("time", &["0:12.000"]).await.map(drop)
+        second_page.expect_text("time", &["0:12.000"]).await.map(drop)
     })
     .await
 }
@@ -68,9 +68,9 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
         let endless = Script::new("fn key(task, now) {\n    let n = 0;\n    loop { n += 1; }\n}");
         let scenario = builtin::scenario("convoy-fcfs").expect("it is built in").scripted(Role::Queue, endless);
         page.open(&format!("#{}", Link { at: Time(20_000_000), ..Link::to(scenario) }.encode())).await?;
-        page.says("script-fault", &["stopped the run", "Line 3"]).await?;
+        page.expect_text("script-fault", &["stopped the run", "Line 3"]).await?;
         page.click("close-script").await?;
-        page.says("halt", &["Line 3"]).await.map(drop)
+        page.expect_text("halt", &["Line 3"]).await.map(drop)
     })
     .await
 }
@@ -80,19 +80,19 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
 async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Result<()> {
     visit("script_exercise", async |page| {
         page.open("#write").await?;
-        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
         for id in ["menu", "make", "make-code", "make-try"] {
             page.click(id).await?;
         }
-        page.says("script-status", &["It runs again"]).await?;
+        page.expect_text("script-status", &["It runs again"]).await?;
         page.click("run-tests").await?;
-        page.says("goal", &["10.25", "at most 5.625"]).await?;
+        page.expect_text("goal", &["10.25", "at most 5.625"]).await?;
         page.click("show-seed").await?;
         // The exercise maker ends an unbounded run 1 minute after the displayed time.
-        page.says("time", &["1:12.000"]).await?;
+        page.expect_text("time", &["1:12.000"]).await?;
         page.fill("script", SJF).await?;
         page.click("run-tests").await?;
-        page.says("tests-result", &["Solved"]).await.map(drop)
+        page.expect_text("tests-result", &["Solved"]).await.map(drop)
     })
     .await
 }
@@ -103,9 +103,9 @@ async fn script_draft_survives_an_example_a_reload_and_a_change_of_role() -> Res
     const WRONG: &str = "fn key(task, now) { task.wrok }";
     visit("script_draft", async |page| {
         page.open("#write").await?;
-        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
         page.fill("script", WRONG).await?;
-        page.says("script-fault", &["wrok"]).await?;
+        page.expect_text("script-fault", &["wrok"]).await?;
         page.client.refresh().await?;
         has_source(page, WRONG).await?;
         for example in Role::Queue.examples().skip(1).take(2) {
@@ -129,14 +129,15 @@ async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> 
         page.open("#convoy-fcfs").await?;
         page.type_text("e").await?;
         page.fill("editor-text", "{version: 1, nodez: []}").await?;
-        page.says("editor-error", &["nodez"]).await?;
+        page.expect_text("editor-error", &["nodez"]).await?;
         page.client.refresh().await?;
         page.find("play").await?;
         page.type_text("e").await?;
-        page.says("editor-error", &["nodez"]).await?;
+        page.expect_text("editor-error", &["nodez"]).await?;
         page.click("editor-discard").await?;
-        let text = async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|value| value.contains("Convoy")));
-        page.until("the scenario's own text", text).await.map(drop)
+        let text =
+            async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|value| value.contains("Convoy")));
+        page.wait_for("the scenario's own text", text).await.map(drop)
     })
     .await
 }

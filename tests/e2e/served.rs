@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use xtask::{programs::tool, scope::needed, site, step::on_path};
 
 use crate::{
-    accessibility::{axe, look},
+    accessibility::{axe, check_accessibility},
     harness::{Background, free_port, root, scratch, visit_at},
 };
 
@@ -36,18 +36,18 @@ async fn a_store_is_a_table_whose_runs_open_in_the_laboratory() -> Result<()> {
     let mut serve = Command::new(&program);
     serve.args(["serve", "--no-open", &format!("--port={port}"), "--site"]).arg(site::dist(&root)).arg(&store);
     let mut server = Background::start(&mut serve)?;
-    server.until(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    server.wait_until_ready(Duration::from_secs(60), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
 
     visit_at("served_store", format!("http://127.0.0.1:{port}/"), async |page| {
         page.load("store.html").await?;
-        page.holds("the table", "document.querySelector('table') !== null").await?;
-        let rows: Vec<String> = page.ask(ROWS, Vec::new()).await?;
+        page.wait_for_js("the table", "document.querySelector('table') !== null").await?;
+        let rows: Vec<String> = page.evaluate(ROWS, Vec::new()).await?;
         ensure!(rows == ["echo ✗ invalid", "echo ✓ valid"], "{rows:?}");
         if let Some(axe) = axe()? {
-            look(page, &axe, "the table of runs").await?;
+            check_accessibility(page, &axe, "the table of runs").await?;
         }
         page.load(&page.attribute("tbody th a", "href").await?.context("a run has a link")?).await?;
-        page.says("headline", &["Please echo"]).await.map(drop)
+        page.expect_text("headline", &["Please echo"]).await.map(drop)
     })
     .await
 }

@@ -19,7 +19,7 @@ use xtask::site;
 
 use crate::{
     harness::{Page, root, visit},
-    layout::fits,
+    layout::check_fits_window,
 };
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (768, 1024), (390, 844)];
@@ -42,10 +42,10 @@ enum Step {
     Type(&'static str),
     Press(Key),
     /// A jump forward in time (Shift+Right).
-    /*>>JumpForward*/ Later,
+    JumpForward,
 }
 
-use Step::{Click, Later, Press, Type};
+use Step::{Click, JumpForward, Press, Type};
 
 struct Scene {
     name: &'static str,
@@ -62,14 +62,14 @@ fn scenes() -> Result<Vec<Scene>> {
     Ok(vec![
         Scene {
             name: "playground",
-            link: eventful()?,
+            link: eventful_link()?,
             steps: &[Click("tab-gantt"), Click("pin"), Click("tab-log")],
             tablet: &[],
             phone: &[Click("tab-stage")],
         },
         Scene {
             name: "split-vote",
-            link: at("split-vote", ms(236))?,
+            link: link_at("split-vote", ms(236))?,
             steps: &[
                 Click("tab-lanes"),
                 Click("lanes-closer"),
@@ -82,22 +82,22 @@ fn scenes() -> Result<Vec<Scene>> {
         },
         Scene {
             name: "stale-leader",
-            link: at("partition", ms(6_300))?,
+            link: link_at("partition", ms(6_300))?,
             steps: &[Click("tab-terms"), Click("pin"), Click("tab-log"), Click("control-n1")],
             tablet: &[Click("tab-log")],
             phone: &[Click("tab-log")],
         },
         Scene {
             name: "funnel",
-            link: at("kube-funnel", ms(28_000))?,
+            link: link_at("kube-funnel", ms(28_000))?,
             steps: &[Click("service-web"), Click("container-web-4")],
             tablet: &[],
             phone: &[Click("tab-details")],
         },
         Scene {
             name: "compare",
-            link: at("playground", ms(12_000))?,
-            steps: &[Type("o"), Click("control-n1"), Click("crash"), Later, Press(Key::Escape), Type("m")],
+            link: link_at("playground", ms(12_000))?,
+            steps: &[Type("o"), Click("control-n1"), Click("crash"), JumpForward, Press(Key::Escape), Type("m")],
             tablet: &[],
             phone: &[],
         },
@@ -117,42 +117,42 @@ async fn every_scene(page: &Page, theme: &str) -> Result<()> {
     let shots = site::dist(&root()?).join(site::SHOTS);
     fs::create_dir_all(&shots)?;
     for scene in scenes()? {
-        picture(page, &scene, theme, &shots).await.with_context(|| format!("the picture of {}", scene.name))?;
+        capture_scene(page, &scene, theme, &shots).await.with_context(|| format!("the picture of {}", scene.name))?;
     }
     Ok(())
 }
 
-/*>>capture_scene*/ async fn picture(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Result<()> {
+async fn capture_scene(page: &Page, scene: &Scene, theme: &str, shots: &Path) -> Result<()> {
     let (width, height) = SIZES[0];
-    page.size(width, height).await?;
+    page.set_viewport(width, height).await?;
     // Panels that an earlier scene put side by side are remembered.
     page.open("").await?;
-    page.ask::<Option<()>>("localStorage.clear()", Vec::new()).await?;
+    page.evaluate::<Option<()>>("localStorage.clear()", Vec::new()).await?;
     page.open(&format!("#{}", scene.link)).await?;
     page.play(false).await?;
-    follow(page, scene.steps).await?;
+    perform_steps(page, scene.steps).await?;
     for (width, height) in SIZES {
-        page.size(width, height).await?;
+        page.set_viewport(width, height).await?;
         let steps = match width {
             ..640 => scene.phone,
             640..1024 => scene.tablet,
             _ => &[],
         };
-        follow(page, steps).await?;
+        perform_steps(page, steps).await?;
         settle(page).await?;
-        fits(page, scene.name).await?;
+        check_fits_window(page, scene.name).await?;
         fs::write(shots.join(format!("{}-{width}-{theme}.png", scene.name)), page.client.screenshot().await?)?;
     }
     Ok(())
 }
 
-/*>>perform_steps*/ async fn follow(page: &Page, steps: &[Step]) -> Result<()> {
+async fn perform_steps(page: &Page, steps: &[Step]) -> Result<()> {
     for step in steps {
         match step {
             Click(id) => page.click(id).await?,
             Type(text) => page.type_text(text).await?,
             Press(key) => page.press(&[*key]).await?,
-            Later => page.press_with_shift(Key::Right).await?,
+            JumpForward => page.press_with_shift(Key::Right).await?,
         }
     }
     Ok(())
@@ -160,16 +160,16 @@ async fn every_scene(page: &Page, theme: &str) -> Result<()> {
 
 /// Waits until notifications have disappeared and the last step's changes have been drawn.
 async fn settle(page: &Page) -> Result<()> {
-    page.until("notes to go", async || Ok(page.text("note").await?.is_none().then_some(()))).await?;
+    page.wait_for("notes to go", async || Ok(page.text("note").await?.is_none().then_some(()))).await?;
     // Remove the focus, so that no control looks as if it had just been pressed.
-    page.ask::<Option<()>>("document.activeElement?.blur()", Vec::new()).await?;
+    page.evaluate::<Option<()>>("document.activeElement?.blur()", Vec::new()).await?;
     let drawn = "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(() => done(true)))";
     page.client.execute_async(drawn, Vec::new()).await?;
     Ok(())
 }
 
 /// Returns a link to the built-in scenario `key` at time `at`.
-/*>>link_at*/ fn at(key: &str, at: Time) -> Result<String> {
+fn link_at(key: &str, at: Time) -> Result<String> {
     let scenario = builtin::scenario(key).with_context(|| format!("{key} comes with the program"))?;
     Ok(link::encode(&scenario, &[], at, None))
 }
@@ -201,19 +201,19 @@ script:
 }
 
 /// Returns a link to a time in the default scenario at which one worker is down, the others are busy, and task messages are in flight.
-/*>>eventful_link*/ pub fn eventful() -> Result<String> {
+pub fn eventful_link() -> Result<String> {
     let (key, _) = builtin::SCENARIOS.first().context("there are built-in scenarios")?;
     let scenario = builtin::scenario(key).context("the first has its own key")?;
     let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
     let mut best_score = 0;
-let mut best_time = Time::ZERO;
+    let mut best_time = Time::ZERO;
     for _ in 0..4_000 {
         session.seek(session.now() + Duration::from_millis(10));
         let view = session.view();
         let score = eventfulness(&view);
         if score > best_score {
             best_score = score;
-best_time = session.now();
+            best_time = session.now();
         }
     }
     ensure!(best_score > 0, "no worker is down in the first 40 s of the default scenario");

@@ -7,8 +7,8 @@ use serde::Deserialize;
 use serde_json::json;
 use xtask::{files::files, site};
 
-use crate::accessibility::{axe, look};
-use crate::harness::{Page, few, root, visit};
+use crate::accessibility::{axe, check_accessibility};
+use crate::harness::{Page, root, sample_evenly, visit};
 
 /// Pages that a wasm application renders, and that only show a notice if it cannot run.
 const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
@@ -35,7 +35,7 @@ fn one_of_each_kind(pages: &[String]) -> Vec<&String> {
 
 /// A summary of the visible content of a page.
 #[derive(Debug, Deserialize)]
-/*>>PageSummary*/ struct Seen {
+struct PageSummary {
     heading: String,
     /// Number of letters and digits in the main content.
     letters: usize,
@@ -45,7 +45,7 @@ fn one_of_each_kind(pages: &[String]) -> Vec<&String> {
     wider: i32,
 }
 
-/*>>SUMMARISE_PAGE*/ const SEEN: &str = r#"
+const SUMMARISE_PAGE: &str = r#"
 const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility({ visibilityProperty: true }));
 return {
   heading: seen("h1")[0]?.innerText ?? "",
@@ -59,16 +59,20 @@ return {
 async fn every_page_reads_without_a_script() -> Result<()> {
     visit("pages_unscripted", async |page| {
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
-        page.size(390, 800).await?;
+        page.set_viewport(390, 800).await?;
         let pages = pages()?;
         ensure!(pages.len() > 150, "the site has {} pages", pages.len());
-        for path in few(12, &pages) {
+        for path in sample_evenly(12, &pages) {
             page.client.goto(&format!("{}{path}", page.address)).await?;
-            let summary: Seen = page.ask(SEEN, Vec::new()).await?;
+            let summary: PageSummary = page.evaluate(SUMMARISE_PAGE, Vec::new()).await?;
             // Pages that only offer a choice of language have little text.
             let sections = ["scenarios", "learn", "reference", "manual", "embed/guide"];
-            let min_letters = if sections.iter().any(|section| *path == format!("{section}/index.html")) { 15 } else { 200 };
-            let is_readable = !summary.heading.is_empty() && summary.letters >= min_letters && summary.idle.is_empty() && summary.wider <= 0;
+            let min_letters =
+                if sections.iter().any(|section| *path == format!("{section}/index.html")) { 15 } else { 200 };
+            let is_readable = !summary.heading.is_empty()
+                && summary.letters >= min_letters
+                && summary.idle.is_empty()
+                && summary.wider <= 0;
             ensure!(is_readable, "{path}: {summary:?}");
         }
         Ok(())
@@ -79,33 +83,34 @@ async fn every_page_reads_without_a_script() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_on_any_kind_of_page_in_light() -> Result<()> {
-    nothing_is_found("axe_on_pages_in_light", "light").await
+    check_pages("axe_on_pages_in_light", "light").await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_on_any_kind_of_page_in_dark() -> Result<()> {
-    nothing_is_found("axe_on_pages_in_dark", "dark").await
+    check_pages("axe_on_pages_in_dark", "dark").await
 }
 
-/*>>check_pages*/ async fn nothing_is_found(name: &str, theme: &str) -> Result<()> {
+async fn check_pages(name: &str, theme: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit(name, async |page| {
         let preferences = [("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")];
-        let features: Vec<_> = preferences.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
+        let features: Vec<_> =
+            preferences.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
         page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await?;
         let pages = pages()?;
-        for path in few(5, one_of_each_kind(&pages)) {
+        for path in sample_evenly(5, one_of_each_kind(&pages)) {
             open(page, path).await?;
-            look(page, &axe, &format!("{path} in {theme}")).await?;
+            check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
         }
         for path in [
             "embed/?scenario=leader-crash&at=7s&views=stage,lanes",
             "embed/?scenario=queues&exercise=queues&language=zh",
         ] {
             open(page, path).await?;
-            page.until("the figure", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
-            look(page, &axe, &format!("{path} in {theme}")).await?;
+            page.wait_for("the figure", async || Ok(page.text("time").await?.filter(|time| !time.is_empty()))).await?;
+            check_accessibility(page, &axe, &format!("{path} in {theme}")).await?;
         }
         Ok(())
     })

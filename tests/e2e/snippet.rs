@@ -8,8 +8,8 @@ use switchyard::{clock::Time, link, scenario::Input, session::Session};
 use tokio::time::sleep;
 
 use crate::{
-    embed::{Host, figure},
-    export::{CATCH, saved},
+    embed::{Host, call_figure},
+    export::{RECORD_DOWNLOADS, download},
     harness::{Page, scratch, visit, visit_under},
 };
 
@@ -32,17 +32,17 @@ const LATER: Time = Time(7_000_000);
 async fn dialog(page: &Page) -> Result<()> {
     page.type_text("q").await?;
     page.find("embed-sheet").await?;
-    drawn(page).await
+    wait_for_preview(page).await
 }
 
-/*>>wait_for_preview*/ async fn drawn(page: &Page) -> Result<()> {
+async fn wait_for_preview(page: &Page) -> Result<()> {
     let busy = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
         && !!document.querySelector('[data-testid=embed-preview] > *')";
-    page.until("the picture", async || Ok(page.ask::<bool>(busy, vec![]).await?.then_some(()))).await
+    page.wait_for("the picture", async || Ok(page.evaluate::<bool>(busy, vec![]).await?.then_some(()))).await
 }
 
 async fn snippet(page: &Page) -> Result<String> {
-    page.ask("return document.querySelector('[data-testid=embed-snippet]').value", vec![]).await
+    page.evaluate("return document.querySelector('[data-testid=embed-snippet]').value", vec![]).await
 }
 
 #[tokio::test]
@@ -53,47 +53,47 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         dialog(page).await?;
         page.choose("embed-panel", "lanes").await?;
         page.choose("embed-theme", "dark").await?;
-        drawn(page).await?;
+        wait_for_preview(page).await?;
         // The dialog offers a live preview with the same options, served from this site.
         page.click("embed-run").await?;
         let frame = page.client.find(Locator::Css("[data-testid=embed-preview] iframe")).await?;
         frame.enter_frame().await?;
-        page.until("the preview", async || page.text("outside").await).await?;
-        ensure!(page.ask::<bool>("return document.documentElement.dataset.theme === 'dark'", vec![]).await?);
+        page.wait_for("the preview", async || page.text("outside").await).await?;
+        ensure!(page.evaluate::<bool>("return document.documentElement.dataset.theme === 'dark'", vec![]).await?);
         page.client.clone().enter_parent_frame().await?;
         // The sizes that the dialog displays are correct.
         let text = snippet(page).await?;
-        page.says("embed-length", &[&text.chars().count().to_string()]).await?;
+        page.expect_text("embed-length", &[&text.chars().count().to_string()]).await?;
         let script = fs::metadata(xtask::site::dist(&crate::harness::root()?).join("embed.js"))?.len() as f64;
-        let before = page.says("embed-before", &["kB"]).await?;
+        let before = page.expect_text("embed-before", &["kB"]).await?;
         let displayed_kb: f64 = before.trim_end_matches(" kB").parse()?;
         ensure!(displayed_kb > 1.0 && displayed_kb * 1e3 < script, "{before} of {script}");
 
         let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
         page.chromium("Browser.grantPermissions", permissions).await?;
         page.click("embed-copy").await?;
-        page.says("embed-copied", &["Copied"]).await?;
+        page.expect_text("embed-copied", &["Copied"]).await?;
         let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
         let copied = page.client.execute_async(read, Vec::new()).await?;
         ensure!(copied == json!(text), "{copied}");
 
         let host = Host::serve("snippet", "", &text)?;
         page.client.goto(&host.server.address()).await?;
-        page.until("the element", async || {
-            Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
+        page.wait_for("the element", async || {
+            Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
         })
         .await?;
         let loaded = "return performance.getEntriesByType('resource').map((entry) => entry.name).filter((name) => !name.startsWith('data:'))";
-        let before: Vec<String> = page.ask(loaded, vec![]).await?;
+        let before: Vec<String> = page.evaluate(loaded, vec![]).await?;
         ensure!(before == [format!("{}embed.js", page.address)], "{before:?}");
-        ensure!(!page.ask::<bool>("return document.querySelector('details').checkVisibility()", vec![]).await?);
+        ensure!(!page.evaluate::<bool>("return document.querySelector('details').checkVisibility()", vec![]).await?);
         // A click on the picture starts the figure, and does not follow its link.
         page.client.find(Locator::Css("[data-switchyard] img")).await?.click().await?;
-        let state = figure(page, "state()").await?["value"].take();
+        let state = call_figure(page, "state()").await?["value"].take();
         ensure!(state["fingerprint"] == json!(start_fingerprint) && state["playing"] == json!(false), "{state}");
-        let state = figure(page, "seek('7s')").await?["value"].take();
+        let state = call_figure(page, "seek('7s')").await?["value"].take();
         ensure!(state["fingerprint"] == json!(later_fingerprint), "{state}");
-        ensure!(!page.ask::<bool>("return document.querySelector('[data-switchyard] img').checkVisibility()", vec![]).await?);
+        ensure!(!page.evaluate::<bool>("return document.querySelector('[data-switchyard] img').checkVisibility()", vec![]).await?);
         Ok(())
     })
     .await
@@ -117,38 +117,38 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
         // If the embed script is blocked, the picture is shown, with a control below it that opens the iframe.
         let host = Host::serve("degrades", &policy_tag("script-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
-        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
-        let href: String = page.ask("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
+        ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
+        let href: String = page.evaluate("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
         ensure!(href.starts_with(&format!("{}play/#v2.", page.address)), "{href}");
         sleep(Duration::from_millis(500)).await;
-        ensure!(page.ask::<u32>(embedded, vec![]).await? == 0, "a closed frame was fetched");
+        ensure!(page.evaluate::<u32>(embedded, vec![]).await? == 0, "a closed frame was fetched");
         page.client.find(Locator::Css("summary")).await?.click().await?;
         page.client.find(Locator::Css("[data-switchyard] iframe")).await?.enter_frame().await?;
-        page.until("the figure", async || Ok(page.text("time").await?.filter(|time| time == "0:04.000"))).await?;
+        page.wait_for("the figure", async || Ok(page.text("time").await?.filter(|time| time == "0:04.000"))).await?;
         page.client.clone().enter_parent_frame().await?;
 
         // If iframes are blocked too, the picture stays.
         let host = Host::serve("degrades-more", &policy_tag("script-src 'none'; frame-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
         page.client.find(Locator::Css("summary")).await?.click().await?;
-        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
+        ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
 
         // If JavaScript is disabled, the iframe explains that it needs it.
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         let host = Host::serve("degrades-most", "", &text)?;
         page.client.goto(&host.server.address()).await?;
-        ensure!(page.ask::<bool>(has_picture, vec![]).await?, "no picture");
+        ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
         page.client.find(Locator::Css("summary")).await?.click().await?;
         page.client.find(Locator::Css("[data-switchyard] iframe")).await?.enter_frame().await?;
-        page.until("the words", async || {
+        page.wait_for("the words", async || {
             let has_notice = "return document.querySelector('noscript')?.innerText.includes('JavaScript') ?? false";
-            Ok(page.ask::<bool>(has_notice, vec![]).await?.then_some(()))
+            Ok(page.evaluate::<bool>(has_notice, vec![]).await?.then_some(()))
         })
         .await?;
         page.client.clone().enter_parent_frame().await?;
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": false })).await?;
         // The browser's console errors about the blocked content are expected.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }
@@ -161,9 +161,9 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
         page.open(&format!("#{run}")).await?;
         dialog(page).await?;
         page.choose("embed-panel", "gantt").await?;
-        drawn(page).await?;
-        let _: bool = page.ask(CATCH, vec![]).await?;
-        let (name, media, _, text) = saved(page, "save-html").await?;
+        wait_for_preview(page).await?;
+        let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
+        let (name, media, _, text) = download(page, "save-html").await?;
         ensure!(name == "switchyard-figure-0-04.000.html" && media.starts_with("text/html"), "{name} {media}");
         ensure!(!text.contains("data-interpreter>"), "a figure without a script carries the interpreter");
         let label = page.text("save-html").await?.unwrap_or_default();
@@ -186,33 +186,33 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
 
         // Opened directly, the file plays and links back to the site that produced it.
         other.client.goto(&file("figure.html")).await?;
-        other.until("the program", async || Ok(other.text("time").await?.filter(|time| time == "0:04.000"))).await?;
-        let href: String = other.ask("return document.querySelector('[data-testid=outside]').href", vec![]).await?;
+        other.wait_for("the program", async || Ok(other.text("time").await?.filter(|time| time == "0:04.000"))).await?;
+        let href: String = other.evaluate("return document.querySelector('[data-testid=outside]').href", vec![]).await?;
         ensure!(href.starts_with(&format!("{}play/", page.address)), "{href}");
-        ensure!(other.ask::<bool>("return !!document.querySelector('.gantt, .empty') && !!document.querySelector('.stage')", vec![]).await?);
+        ensure!(other.evaluate::<bool>("return !!document.querySelector('.gantt, .empty') && !!document.querySelector('.stage')", vec![]).await?);
         other.type_text("k").await?;
-        other.until("time to pass", async || Ok(other.text("time").await?.filter(|time| time.as_str() > "0:04.500"))).await?;
+        other.wait_for("time to pass", async || Ok(other.text("time").await?.filter(|time| time.as_str() > "0:04.500"))).await?;
         let connected = "return performance.getEntriesByType('resource').map((entry) => entry.name).filter((name) => !name.startsWith('data:'))";
-        ensure!(other.ask::<Vec<String>>(connected, vec![]).await?.is_empty());
+        ensure!(other.evaluate::<Vec<String>>(connected, vec![]).await?.is_empty());
 
         other.client.goto(&file("beside.html")).await?;
-        other.until("the figure", async || Ok(other.ask::<bool>("return heard.some((data) => data.event === 'ready')", vec![]).await?.then_some(()))).await?;
+        other.wait_for("the figure", async || Ok(other.evaluate::<bool>("return heard.some((data) => data.event === 'ready')", vec![]).await?.then_some(()))).await?;
         for (command, argument, fingerprint) in [("state", "", &start_fingerprint), ("seek", "7s", &later_fingerprint)] {
-            other.ask::<()>("heard.length = 0; order(arguments[0], arguments[1])", vec![json!(command), json!(argument)]).await?;
+            other.evaluate::<()>("heard.length = 0; order(arguments[0], arguments[1])", vec![json!(command), json!(argument)]).await?;
             let state = other
-                .until("the answer", async || other.ask::<Option<String>>("return heard.find((data) => data.id === 1)?.state", vec![]).await)
+                .wait_for("the answer", async || other.evaluate::<Option<String>>("return heard.find((data) => data.id === 1)?.state", vec![]).await)
                 .await?;
             let state: Value = serde_json::from_str(&state)?;
             ensure!(state["fingerprint"] == json!(fingerprint), "{command}: {}", state["fingerprint"]);
         }
-        ensure!(other.complaints().await?.is_empty(), "{:?}", other.complaints().await?);
+        ensure!(other.console_problems().await?.is_empty(), "{:?}", other.console_problems().await?);
 
         // The file falls back to a picture and its description when JavaScript is disabled.
         other.client.goto("about:blank").await?;
         other.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         other.client.goto(&file("figure.html")).await?;
         let (width, visible_text): (f64, String) = other
-            .ask("const main = document.querySelector('main'); return [main.querySelector('img').naturalWidth, main.innerText]", vec![])
+            .evaluate("const main = document.querySelector('main'); return [main.querySelector('img').naturalWidth, main.innerText]", vec![])
             .await?;
         ensure!(width == 960.0 && visible_text.contains("n1"), "{width} {visible_text}");
         Ok(fs::remove_dir_all(folder)?)
@@ -237,7 +237,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             }
             if stop.id == "embed-stage" {
                 page.type_text(" ").await?;
-                page.until("views in the snippet", async || {
+                page.wait_for("views in the snippet", async || {
                     Ok(snippet(page).await?.contains("data-views=").then_some(()))
                 })
                 .await?;
@@ -259,7 +259,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
             ensure!(stops.iter().any(|stop| stop == id), "the tab key does not come to {id}: {stops:?}");
         }
         page.press(&[Key::Escape]).await?;
-        page.until("no dialog", async || Ok(page.text("embed-sheet").await?.is_none().then_some(()))).await
+        page.wait_for("no dialog", async || Ok(page.text("embed-sheet").await?.is_none().then_some(()))).await
     })
     .await
 }
@@ -280,28 +280,28 @@ async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_
         );
         let host = Host::serve("no-wasm", "", &body)?;
         page.client.goto(&host.server.address()).await?;
-        page.until("the element", async || {
-            Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
+        page.wait_for("the element", async || {
+            Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
         })
         .await?;
-        page.ask::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
+        page.evaluate::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
         let shown = "const p = document.querySelector('switchyard-figure').shadowRoot.querySelector('p'); return p.hidden ? null : p.textContent";
-        let reason = page.until("the reason", async || page.ask::<Option<String>>(shown, vec![]).await).await?;
+        let reason = page.wait_for("the reason", async || page.evaluate::<Option<String>>(shown, vec![]).await).await?;
         ensure!(reason.contains("does not run here") && reason.contains("WebAssembly"), "{reason}");
-        ensure!(page.ask::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
+        ensure!(page.evaluate::<bool>("return document.getElementById('still').checkVisibility()", vec![]).await?);
 
         page.client.find(Locator::Css("#plain")).await?.enter_frame().await?;
         let (visible_text, picture): (String, String) = page
-            .until("the picture", async || {
+            .wait_for("the picture", async || {
                 let found = "const box = document.getElementById('failed'); const image = box.querySelector('img');
                     return image?.naturalWidth > 400 && box.checkVisibility() ? [box.innerText, image.src] : null";
-                page.ask::<Option<(String, String)>>(found, vec![]).await
+                page.evaluate::<Option<(String, String)>>(found, vec![]).await
             })
             .await?;
         ensure!(visible_text.contains("WebAssembly") && picture.ends_with("/embed/stills/leader-crash.svg"), "{visible_text} {picture}");
         page.client.clone().enter_parent_frame().await?;
         // The browser's console errors about the blocked wasm are expected.
-        page.complaints().await.map(drop)
+        page.console_problems().await.map(drop)
     })
     .await
 }

@@ -1,6 +1,6 @@
 //! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table.
 
-use crate::accessibility::{axe, look};
+use crate::accessibility::{axe, check_accessibility};
 use crate::harness::{Page, scratch, visit};
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -8,17 +8,17 @@ use switchyard::exercise::Assignment;
 use switchyard::homework::{Homework, HomeworkOptions};
 use switchyard::scenario::{Step, from_text};
 
-/*>>CUSTOM_EXERCISE*/ const OWN: &str = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
+const CUSTOM_EXERCISE: &str = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                    may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
 
 /// Checks that the page has no accessibility violations and fits a phone.
 async fn is_usable(page: &Page, description: &str) -> Result<()> {
     if let Some(axe) = axe()? {
-        look(page, &axe, description).await?;
+        check_accessibility(page, &axe, description).await?;
     }
-    page.size(320, 800).await?;
+    page.set_viewport(320, 800).await?;
     let overflow = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
-    ensure!(page.ask::<i32>(overflow, Vec::new()).await? <= 0, "{description} is wider than its window");
+    ensure!(page.evaluate::<i32>(overflow, Vec::new()).await? <= 0, "{description} is wider than its window");
     Ok(())
 }
 
@@ -30,8 +30,8 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
         page.client.goto(&link).await?;
         page.fill("homework-students", "<i>Student 1</i>\nStudent 2\nStudent 3").await?;
         page.click("homework-make").await?;
-        page.says("homework-status", &["Sheets made: 3"]).await?;
-        page.says("homework-preview", &["<i>Student 1</i>", "Answers: ", "(SRTF)"]).await?;
+        page.expect_text("homework-status", &["Sheets made: 3"]).await?;
+        page.expect_text("homework-preview", &["<i>Student 1</i>", "Answers: ", "(SRTF)"]).await?;
 
         // The printed pages must equal those that the native library generates from the playground's example.
         let mut options = HomeworkOptions::default();
@@ -43,14 +43,18 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
         page.client.execute(printer, Vec::new()).await?;
         for (button, pages) in [("print-sheets", homework.sheets()), ("print-answers", homework.answers())] {
             page.click(button).await?;
-            let printed: String = page.ask("return window.printed", Vec::new()).await?;
+            let printed: String = page.evaluate("return window.printed", Vec::new()).await?;
             ensure!(printed == pages.iter().map(ToString::to_string).collect::<String>(), "{button}: {printed}");
         }
         is_usable(page, "homework").await?;
 
         page.chromium("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
-        let count_visible = "return [...document.querySelectorAll('h1, .paper')].filter(one => one.checkVisibility()).length";
-        ensure!(page.ask::<usize>(count_visible, Vec::new()).await? == 3, "paper has the 3 pages and nothing of the guide");
+        let count_visible =
+            "return [...document.querySelectorAll('h1, .paper')].filter(one => one.checkVisibility()).length";
+        ensure!(
+            page.evaluate::<usize>(count_visible, Vec::new()).await? == 3,
+            "paper has the 3 pages and nothing of the guide"
+        );
         page.chromium("Emulation.setEmulatedMedia", json!({ "media": "" })).await.map(drop)
     })
     .await
@@ -58,33 +62,38 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 
 #[tokio::test]
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
-    let assignment = Assignment::parse(OWN).map_err(anyhow::Error::msg)?;
+    let assignment = Assignment::parse(CUSTOM_EXERCISE).map_err(anyhow::Error::msg)?;
     let custom_code = assignment.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
     let log_code = include_str!("../released/1/codes.txt").lines().nth(4).unwrap_or_default();
     visit("class_table", async |page| {
         page.load("embed/guide/en/class.html").await?;
-        page.fill("class-text", &format!("Name\tCode\n=A\t{log_code}\t{custom_code}\n<b>B</b>\t{log_code}\nC\t{}", &log_code[..40])).await?;
+        page.fill(
+            "class-text",
+            &format!("Name\tCode\n=A\t{log_code}\t{custom_code}\n<b>B</b>\t{log_code}\nC\t{}", &log_code[..40]),
+        )
+        .await?;
         page.click("class-check").await?;
-        page.says("class-table", &["unknown exercise", "for log: =A, <b>B</b>", "code cut or changed"]).await?;
+        page.expect_text("class-table", &["unknown exercise", "for log: =A, <b>B</b>", "code cut or changed"]).await?;
 
         let saver = "const make = URL.createObjectURL; URL.createObjectURL = (blob) => make(window.saved = blob)";
         page.client.execute(saver, Vec::new()).await?;
         page.fill("class-links", &format!("{}play/#exercise={}", page.address, assignment.link())).await?;
         page.click("class-check").await?;
-        page.says("class-status", &["Valid codes: 3 of 4"]).await?;
-        let saved: String = page.ask("return window.saved.text()", Vec::new()).await?;
+        page.expect_text("class-status", &["Valid codes: 3 of 4"]).await?;
+        let saved: String = page.evaluate("return window.saved.text()", Vec::new()).await?;
         ensure!(saved == "Student,log,Mine,Solved\n'=A,1,1,2\n<b>B</b>,1,0,1\nC,,0,\n", "{saved}");
 
-        page.fill("class-text", &format!("Name,ID,Code\nStudent A,2.02701E+11,{log_code}\nStudent B,2.02701E+11,")).await?;
+        page.fill("class-text", &format!("Name,ID,Code\nStudent A,2.02701E+11,{log_code}\nStudent B,2.02701E+11,"))
+            .await?;
         page.click("class-check").await?;
-        page.says("class-table", &["has rounded these ids", "Student A", "Student B"]).await?;
+        page.expect_text("class-table", &["has rounded these ids", "Student A", "Student B"]).await?;
 
         // "姓名,完成码" and "甲," in GBK.
         let bytes = [b"\xd0\xd5\xc3\xfb,\xcd\xea\xb3\xc9\xc2\xeb\n\xbc\xd7,", log_code.as_bytes()].concat();
         let file = scratch()?.join("class.csv");
         std::fs::write(&file, bytes)?;
         page.find("class-export").await?.send_keys(&file.to_string_lossy()).await?;
-        page.says("class-table", &["甲", "solved"]).await?;
+        page.expect_text("class-table", &["甲", "solved"]).await?;
         is_usable(page, "class").await
     })
     .await

@@ -8,8 +8,8 @@ use switchyard::clock::Time;
 use switchyard::{builtin, cost, link};
 
 use crate::{
-    harness::{Page, few, visit},
-    page::Moment,
+    harness::{Page, sample_evenly, visit},
+    page::PageSnapshot,
 };
 
 #[tokio::test]
@@ -17,21 +17,23 @@ use crate::{
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     visit("a_paused_page_writes_and_paints_nothing", async |page| {
         page.open("").await?;
-        let is_active = |activity: &Watched| activity.writes > 0 && activity.frames > 0;
-        page.until("the measure to see a page that plays", async || Ok(Some(watch(page, 300).await?).filter(is_active)))
-            .await?;
+        let is_active = |activity: &Activity| activity.writes > 0 && activity.frames > 0;
+        page.wait_for("the measure to see a page that plays", async || {
+            Ok(Some(watch(page, 300).await?).filter(is_active))
+        })
+        .await?;
         page.play(false).await?;
         page.link().await?;
-        for tab in few(1, ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"]) {
+        for tab in sample_evenly(1, ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"]) {
             page.click(&format!("tab-{tab}")).await?;
-            stands_still(page, tab).await?;
+            expect_idle(page, tab).await?;
         }
         // Two panels side by side.
         page.click("pin").await?;
-        for [pinned, tab] in few(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
+        for [pinned, tab] in sample_evenly(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
             page.choose("pinned", pinned).await?;
             page.click(&format!("tab-{tab}")).await?;
-            stands_still(page, &format!("{tab} beside {pinned}")).await?;
+            expect_idle(page, &format!("{tab} beside {pinned}")).await?;
         }
         Ok(())
     })
@@ -53,17 +55,20 @@ async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
             pen.drawImage(swarm, 0, 0);
             const pixels = pen.getImageData(0, 0, copy.width, copy.height).data;
             return pixels.some((value) => value > 0);";
-        page.until("messages over the map", async || Ok(page.ask::<bool>(has_messages, vec![]).await?.then_some(()))).await?;
-        stands_still(page, "a map").await
+        page.wait_for("messages over the map", async || {
+            Ok(page.evaluate::<bool>(has_messages, vec![]).await?.then_some(()))
+        })
+        .await?;
+        expect_idle(page, "a map").await
     })
     .await
 }
 
 /// Checks that the paused page, once it has handled the last input, does nothing for two seconds.
-/*>>expect_idle*/ async fn stands_still(page: &Page, description: &str) -> Result<()> {
-    page.until(description, async || Ok((watch(page, 200).await?.writes == 0).then_some(()))).await?;
+async fn expect_idle(page: &Page, description: &str) -> Result<()> {
+    page.wait_for(description, async || Ok((watch(page, 200).await?.writes == 0).then_some(()))).await?;
     let activity = watch(page, 2_000).await?;
-    ensure!(activity == Watched::default(), "the paused page with {description}: {activity:?}");
+    ensure!(activity == Activity::default(), "the paused page with {description}: {activity:?}");
     Ok(())
 }
 
@@ -80,7 +85,7 @@ async fn acting_in_the_past_keeps_the_old_future() -> Result<()> {
         ensure!(page.text("branches").await?.is_none(), "one branch needs no chooser");
         page.click("worker-w1").await?;
         page.click("crash").await?;
-        page.says("branches", &["First run", "Branch 2"]).await?;
+        page.expect_text("branches", &["First run", "Branch 2"]).await?;
         until_health(page, "crashed").await?;
 
         // The new branch differs from the old one.
@@ -109,26 +114,28 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
         page.open("").await?;
         for playing in [false, true, false] {
             page.type_text(" ").await?;
-            page.until("space", async || Ok((page.moment().await?.playing == playing).then_some(()))).await?;
+            page.wait_for("space", async || Ok((page.snapshot().await?.playing == playing).then_some(()))).await?;
         }
 
         // Step one event forward and one back.
         let initial = hash(page).await?;
         page.press(&[Key::Right]).await?;
-        let next = page.until("a step", async || Ok(Some(hash(page).await?).filter(|hash| *hash != initial))).await?;
+        let next =
+            page.wait_for("a step", async || Ok(Some(hash(page).await?).filter(|hash| *hash != initial))).await?;
         page.press(&[Key::Left]).await?;
-        page.until("a step back", async || Ok((hash(page).await? == initial).then_some(()))).await?;
+        page.wait_for("a step back", async || Ok((hash(page).await? == initial).then_some(()))).await?;
         page.press(&[Key::Right]).await?;
-        page.until("the same step", async || Ok((hash(page).await? == next).then_some(()))).await?;
+        page.wait_for("the same step", async || Ok((hash(page).await? == next).then_some(()))).await?;
 
         // Seek to both ends of the timeline, and move by jumps.
-        let end = page.moment().await?;
+        let end = page.snapshot().await?;
         page.press(&[Key::Home]).await?;
         let start = until_time(page, "0:00.000").await?;
         page.press_with_shift(Key::Right).await?;
         let jumped = until_later(page, &start).await?;
         page.press(&[Key::End]).await?;
-        page.until("the end", async || Ok((page.moment().await?.seconds() >= end.seconds()).then_some(()))).await?;
+        page.wait_for("the end", async || Ok((page.snapshot().await?.seconds() >= end.seconds()).then_some(())))
+            .await?;
         page.press(&[Key::Home]).await?;
         until_time(page, "0:00.000").await?;
         page.press_with_shift(Key::Right).await?;
@@ -138,17 +145,17 @@ async fn keyboard_controls_playback_and_the_focus_is_visible() -> Result<()> {
 
         page.set_speed("-", "1/10×").await?;
         page.set_speed("+", "20×").await?;
-        focus_is_seen(page).await
+        check_focus_indicators(page).await
     })
     .await
 }
 
 /// Tabs through the whole page, and checks that every tab stop shows its focus and that the playback controls are among them.
-/*>>check_focus_indicators*/ async fn focus_is_seen(page: &Page) -> Result<()> {
+async fn check_focus_indicators(page: &Page) -> Result<()> {
     let mut visited = Vec::new();
     for _ in 0..120 {
         page.press(&[Key::Tab]).await?;
-        let focus: Option<Focus> = page.ask(FOCUS, Vec::new()).await?;
+        let focus: Option<Focus> = page.evaluate(FOCUS, Vec::new()).await?;
         let Some(focus) = focus else { break };
         ensure!(focus.seen, "the focus on {:?} is not visible", focus.name);
         visited.push(focus.name);
@@ -180,7 +187,7 @@ return { name: element.dataset.testid ?? element.ariaLabel ?? element.outerHTML.
 
 /// Counts of the page's rendering activity during an observation period.
 #[derive(Debug, Default, PartialEq, Deserialize)]
-/*>>Activity*/ struct Watched {
+struct Activity {
     /// Number of DOM mutations.
     writes: u32,
     /// Number of animation frames requested.
@@ -189,7 +196,7 @@ return { name: element.dataset.testid ?? element.ariaLabel ?? element.outerHTML.
     drawings: u32,
 }
 
-async fn watch(page: &Page, milliseconds: u32) -> Result<Watched> {
+async fn watch(page: &Page, milliseconds: u32) -> Result<Activity> {
     let answer = page.client.execute_async(WATCH, vec![Value::from(milliseconds)]).await?;
     Ok(serde_json::from_value(answer)?)
 }
@@ -221,16 +228,16 @@ async fn hash(page: &Page) -> Result<u64> {
     Ok(page.link().await?.fingerprint.unwrap_or_default())
 }
 
-async fn until_time(page: &Page, time: &str) -> Result<Moment> {
-    page.until(time, async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot.time == time))).await
+async fn until_time(page: &Page, time: &str) -> Result<PageSnapshot> {
+    page.wait_for(time, async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.time == time))).await
 }
 
-async fn until_later(page: &Page, old: &Moment) -> Result<Moment> {
-    let later = async || Ok(Some(page.moment().await?).filter(|snapshot| snapshot.seconds() > old.seconds()));
-    page.until("a later time", later).await
+async fn until_later(page: &Page, old: &PageSnapshot) -> Result<PageSnapshot> {
+    let later = async || Ok(Some(page.snapshot().await?).filter(|snapshot| snapshot.seconds() > old.seconds()));
+    page.wait_for("a later time", later).await
 }
 
 /// Waits until worker `w1` has the given `health`.
 async fn until_health(page: &Page, health: &str) -> Result<()> {
-    page.until(health, async || Ok((page.moment().await?.worker("w1")?.health == health).then_some(()))).await
+    page.wait_for(health, async || Ok((page.snapshot().await?.worker("w1")?.health == health).then_some(()))).await
 }

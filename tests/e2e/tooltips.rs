@@ -15,9 +15,9 @@ term?.scrollIntoView({ block: 'center', behavior: 'instant' });
 const box = term?.getBoundingClientRect();
 return box ? [box.x + box.width / 2, box.y + box.height / 2] : null;";
 
-/*>>expect_tooltip*/ async fn means(page: &Page, term: &str, finger: bool, expected: &str) -> Result<()> {
-    let locate = async || page.ask::<Option<(f64, f64)>>(TERM, vec![json!(term)]).await;
-    let (x, y) = page.until(term, locate).await?;
+async fn expect_tooltip(page: &Page, term: &str, finger: bool, expected: &str) -> Result<()> {
+    let locate = async || page.evaluate::<Option<(f64, f64)>>(TERM, vec![json!(term)]).await;
+    let (x, y) = page.wait_for(term, locate).await?;
     if finger {
         page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await?;
         for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))] {
@@ -27,7 +27,7 @@ return box ? [box.x + box.width / 2, box.y + box.height / 2] : null;";
     } else {
         page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": x, "y": y })).await?;
     }
-    page.says("peek", &[term, expected]).await.with_context(|| format!("{term}, finger: {finger}"))?;
+    page.expect_text("peek", &[term, expected]).await.with_context(|| format!("{term}, finger: {finger}"))?;
     page.chromium("Input.dispatchMouseEvent", json!({ "type": "mouseMoved", "x": 2, "y": 2 })).await.map(drop)
 }
 
@@ -37,27 +37,27 @@ async fn metrics_show_their_formulas_and_bars_their_task_names() -> Result<()> {
     visit("figures_say_their_formulas", async |page| {
         page.open("").await?;
         open_file(page, "three.csv", b"process,arrival,burst\nAlice,0,4\nBob,1,3\nCarol,2,5\n").await?;
-        page.says("note", &["three.csv was opened"]).await?;
+        page.expect_text("note", &["three.csv was opened"]).await?;
         ensure!(page.text("banner").await?.is_none(), "nothing went wrong");
         page.press(&[fantoccini::key::Key::End]).await?;
         page.click("tab-gantt").await?;
         let names =
             "return [...document.querySelectorAll('.span-names text')].map((name) => name.textContent).join(' ')";
-        page.until("the names on the bars", async || {
-            Ok((page.ask::<String>(names, vec![]).await? == "Alice Bob Carol").then_some(()))
+        page.wait_for("the names on the bars", async || {
+            Ok((page.evaluate::<String>(names, vec![]).await? == "Alice Bob Carol").then_some(()))
         })
         .await?;
 
         page.click("tab-metrics").await?;
         for finger in [false, true] {
-            means(page, "response", finger, "first start − arrival").await?;
-            means(page, "wait", finger, "turnaround − the time in which the task runs").await?;
+            expect_tooltip(page, "response", finger, "first start − arrival").await?;
+            expect_tooltip(page, "wait", finger, "turnaround − the time in which the task runs").await?;
         }
         page.type_text("v").await?;
-        means(page, "mean wait", false, "turnaround −").await?;
+        expect_tooltip(page, "mean wait", false, "turnaround −").await?;
         page.type_text("v").await?;
         page.type_text("y").await?;
-        means(page, "Waiting", true, "turnaround − burst").await
+        expect_tooltip(page, "Waiting", true, "turnaround − burst").await
     })
     .await
 }

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// Timeout for `trunk serve`, which only starts listening after its first build.
-/*>>BUILD_TIMEOUT*/ const BUILDING: Duration = Duration::from_secs(1_200);
+const BUILD_TIMEOUT: Duration = Duration::from_secs(1_200);
 
 /// Both commands are covered by one test, because they compile into the same folder.
 #[tokio::test]
@@ -42,7 +42,7 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     visit_at("trunk_build", server.address(), async |page| {
         starts(page).await?;
         // Only Trunk's server fills in the CSP nonce. The unfilled placeholder is an invalid source and allows nothing.
-        let console_errors = page.complaints().await?;
+        let console_errors = page.console_problems().await?;
         ensure!(console_errors.iter().all(|line| line.contains("{{NONCE}}")), "{console_errors:?}");
         Ok(())
     })
@@ -50,7 +50,7 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
 
     let port = free_port()?;
     let mut server = Background::start(trunk("serve").arg(format!("--port={port}")))?;
-    server.until(BUILDING, || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    server.wait_until_ready(BUILD_TIMEOUT, || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
     visit_at("trunk_serve", format!("http://127.0.0.1:{port}/"), starts).await
 }
 

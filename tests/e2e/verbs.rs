@@ -13,20 +13,23 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         page.open("").await?;
         page.set_speed("+", "5×").await?;
         page.choose("balance-policy", "random").await?;
-        page.says("gateway", &["Random"]).await?;
+        page.expect_text("gateway", &["Random"]).await?;
         page.choose("queue-policy", "round_robin").await?;
-        page.says("gateway", &["Random", "Round robin"]).await?;
-        ensure!(page.moment().await?.playing, "a change of policy stopped time");
+        page.expect_text("gateway", &["Random", "Round robin"]).await?;
+        ensure!(page.snapshot().await?.playing, "a change of policy stopped time");
 
         // Round robin preempts a task after the quantum, whatever its length.
         page.event(" is preempted on ").await?;
         page.fill("queue-policy-quantum", "150ms").await?;
         // The typed text must survive re-rendering of the panels.
-        let arrived_before = page.moment().await?.count("arrived")?;
-        page.until("more tasks", async || Ok((page.moment().await?.count("arrived")? > arrived_before).then_some(()))).await?;
+        let arrived_before = page.snapshot().await?.count("arrived")?;
+        page.wait_for("more tasks", async || {
+            Ok((page.snapshot().await?.count("arrived")? > arrived_before).then_some(()))
+        })
+        .await?;
         page.press(&[Key::Tab]).await?;
         let changed = "The policy is now Round robin";
-        page.until("the other quantum", async || Ok((page.events(changed).await?.len() > 1).then_some(()))).await?;
+        page.wait_for("the other quantum", async || Ok((page.events(changed).await?.len() > 1).then_some(()))).await?;
         page.play(false).await?;
         ensure!(page.events("The policy is now Random").await?.len() == 1);
         ensure!(page.events(changed).await?.len() == 2);
@@ -45,7 +48,7 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         page.fill("queue-policy-quantum", "-3s").await?;
         page.press(&[Key::Tab]).await?;
         let field = page.find("queue-policy-quantum").await?;
-        page.until("the old quantum", async || {
+        page.wait_for("the old quantum", async || {
             Ok((field.prop("value").await?.as_deref() == Some("150ms")).then_some(()))
         })
         .await?;
@@ -62,19 +65,19 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
         page.open_and_pause().await?;
         let before = page.scrub(0.02).await?;
         page.click("submit").await?;
-        page.until("five more tasks", async || {
-            Ok((page.moment().await?.count("arrived")? == before.count("arrived")? + 5).then_some(()))
+        page.wait_for("five more tasks", async || {
+            Ok((page.snapshot().await?.count("arrived")? == before.count("arrived")? + 5).then_some(()))
         })
         .await?;
 
         let count = before.workers.len();
         page.click("add-worker").await?;
         let new_worker = format!("w{}", count + 1);
-        health(page, &new_worker, "up").await?;
+        wait_for_health(page, &new_worker, "up").await?;
         page.event(&format!("{new_worker} joins")).await?;
 
         page.click(&format!("worker-{new_worker}")).await?;
-        page.says("inspector", &[&new_worker]).await?;
+        page.expect_text("inspector", &[&new_worker]).await?;
         for (action, expected, event_text) in [
             ("slow", "slow", "now works at 0.5"),
             ("full-speed", "up", "now works at 1"),
@@ -84,7 +87,7 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
             ("restart", "up", "has restarted, without tasks"),
         ] {
             page.click(action).await?;
-            health(page, &new_worker, expected).await?;
+            wait_for_health(page, &new_worker, expected).await?;
             page.event(&format!("{new_worker} {event_text}")).await?;
         }
 
@@ -93,17 +96,17 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
         page.event(&format!("begins on {new_worker}")).await?;
         page.click("remove").await?;
         page.event(&format!("{new_worker} is taken out of service")).await?;
-        page.until("the card to go", async || {
-            Ok(page.moment().await?.workers.iter().all(|worker| worker.name != new_worker).then_some(()))
+        page.wait_for("the card to go", async || {
+            Ok(page.snapshot().await?.workers.iter().all(|worker| worker.name != new_worker).then_some(()))
         })
         .await
     })
     .await
 }
 
-/*>>wait_for_health*/ async fn health(page: &Page, worker: &str, expected: &str) -> Result<()> {
-    page.until(&format!("{worker} to be {expected}"), async || {
-        let snapshot = page.moment().await?;
+async fn wait_for_health(page: &Page, worker: &str, expected: &str) -> Result<()> {
+    page.wait_for(&format!("{worker} to be {expected}"), async || {
+        let snapshot = page.snapshot().await?;
         Ok(snapshot.workers.iter().any(|card| card.name == worker && card.health == expected).then_some(()))
     })
     .await

@@ -9,7 +9,7 @@ use switchyard::{builtin, clock::Time, link};
 use crate::harness::{Page, visit};
 
 /// Returns the URL fragment for the built-in scenario `key` at `at` microseconds.
-/*>>fragment_at*/ fn moment(key: &str, at: u64) -> Result<String> {
+fn fragment_at(key: &str, at: u64) -> Result<String> {
     let scenario = builtin::scenario(key).context("a built-in scenario")?;
     Ok(format!("#{}", link::encode(&scenario, &[], Time(at), None)))
 }
@@ -36,21 +36,21 @@ return { all: found.length, marked: found.filter(looks).length };"#;
 async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
     let description = format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
     let poll = async || {
-        let marks: Marks = page.ask(MARKS, vec![json!(token), json!(container)]).await?;
+        let marks: Marks = page.evaluate(MARKS, vec![json!(token), json!(container)]).await?;
         Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
     };
-    let waited = page.until(&description, poll).await;
+    let waited = page.wait_for(&description, poll).await;
     match waited {
         Ok(()) => Ok(()),
         Err(error) => {
-            let marks: Marks = page.ask(MARKS, vec![json!(token), json!(container)]).await?;
+            let marks: Marks = page.evaluate(MARKS, vec![json!(token), json!(container)]).await?;
             Err(error.context(format!("{marks:?}")))
         }
     }
 }
 
 /// Returns the `task-…` token of a `data-about` attribute.
-/*>>task_token*/ fn task_word(tokens: &str) -> Result<String> {
+fn task_token(tokens: &str) -> Result<String> {
     let token = tokens.split(' ').find(|token| token.starts_with("task-"));
     Ok(token.with_context(|| format!("a task among {tokens}"))?.to_owned())
 }
@@ -58,14 +58,14 @@ async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) 
 #[tokio::test]
 async fn selection_in_one_view_applies_to_all() -> Result<()> {
     visit("what_is_selected_in_one_view_is_selected_in_all", async |page| {
-        page.open(&moment("playground", 12_000_000)?).await?;
+        page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
 
         // A waiting task selected in the cluster view is also selected in its queue, the events and the log.
         let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
-        let task = task_word(&tokens)?;
+        let task = task_token(&tokens)?;
         check_marks(page, ".stage", &task, false).await?;
-        page.press_on(&format!(".stage [data-testid=slot][data-about='{tokens}']")).await?;
+        page.dispatch_click(&format!(".stage [data-testid=slot][data-about='{tokens}']")).await?;
         check_marks(page, ".stage", &task, true).await?;
         page.click("tab-queues").await?;
         check_marks(page, ".queues", &task, true).await?;
@@ -75,7 +75,7 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         page.choose("event-place", "selected").await?;
         check_marks(page, ".event-list", &task, true).await?;
         let event_tokens: Vec<String> =
-            page.ask("return [...document.querySelectorAll('.event')].map((one) => one.dataset.about)", vec![]).await?;
+            page.evaluate("return [...document.querySelectorAll('.event')].map((one) => one.dataset.about)", vec![]).await?;
         ensure!(event_tokens.iter().all(|tokens| tokens.split(' ').any(|token| token == task)), "{event_tokens:?} is not all about {task}");
 
         // Selecting a Gantt bar selects its task and its event.
@@ -84,10 +84,10 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
             return [...document.querySelectorAll('.span')].map((bar) => bar.dataset.about)
               .find((words) => words.split(' ').some((word) => on.has(word)));";
         // The chart has its bars once it is laid out.
-        let tokens: String = page.until("the bar of a running task", async || page.ask(bar, vec![]).await).await?;
-        let running = task_word(&tokens)?;
+        let tokens: String = page.wait_for("the bar of a running task", async || page.evaluate(bar, vec![]).await).await?;
+        let running = task_token(&tokens)?;
         check_marks(page, ".stage", &task, true).await?;
-        page.press_on(&format!(".span[data-about='{tokens}']")).await?;
+        page.dispatch_click(&format!(".span[data-about='{tokens}']")).await?;
         check_marks(page, ".gantt", &running, true).await?;
         let event = tokens.split(' ').find(|token| token.starts_with("event-")).context("a bar has its event")?.to_owned();
         page.click("tab-events").await?;
@@ -97,8 +97,8 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         // An entry of the log.
         page.click("tab-log").await?;
         let tokens = page.attribute(".log .cell[data-about^=task]", "data-about").await?.context("entries about tasks")?;
-        page.press_on(&format!(".log .cell[data-about='{tokens}']")).await?;
-        check_marks(page, ".log", &task_word(&tokens)?, true).await?;
+        page.dispatch_click(&format!(".log .cell[data-about='{tokens}']")).await?;
+        check_marks(page, ".log", &task_token(&tokens)?, true).await?;
 
         // A control node is selected in the terms panel and the space-time diagram, and a worker in that diagram and the queues.
         page.click("control-n2").await?;
@@ -119,7 +119,7 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
 #[ignore = "with --all"]
 async fn hovering_over_a_task_shows_an_explanation() -> Result<()> {
     visit("what_the_pointer_rests_on_says_why", async |page| {
-        page.open(&moment("playground", 12_000_000)?).await?;
+        page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
         let script = "
             const found = document.querySelector('.stage [data-testid=run]');
@@ -127,17 +127,17 @@ async fn hovering_over_a_task_shows_an_explanation() -> Result<()> {
             const at = { bubbles: true, pointerType: 'mouse', clientX: box.x + 3, clientY: box.y + 3 };
             found.dispatchEvent(new PointerEvent(arguments[0], at));
             return found.dataset.name;";
-        let name: String = page.ask(script, vec![json!("pointerover")]).await?;
-        page.says("peek", &[&name, "assigned to", "Priority"]).await?;
-        page.ask::<String>(script, vec![json!("pointerdown")]).await?;
-        page.until("no card", async || Ok(page.text("peek").await?.is_none().then_some(()))).await
+        let name: String = page.evaluate(script, vec![json!("pointerover")]).await?;
+        page.expect_text("peek", &[&name, "assigned to", "Priority"]).await?;
+        page.evaluate::<String>(script, vec![json!("pointerdown")]).await?;
+        page.wait_for("no card", async || Ok(page.text("peek").await?.is_none().then_some(()))).await
     })
     .await
 }
 
 /// Returns the texts of the causes that the inspector lists.
 async fn causes(page: &Page) -> Result<Vec<String>> {
-    page.ask(
+    page.evaluate(
         "return [...document.querySelectorAll('[data-testid=cause] button')].map((one) => one.textContent)",
         vec![],
     )
@@ -148,12 +148,12 @@ async fn causes(page: &Page) -> Result<Vec<String>> {
 #[ignore = "with --all"]
 async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
     visit("a_placed_task_leads_back_to_its_arrival", async |page| {
-        page.open(&moment("playground", 12_000_000)?).await?;
+        page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
         let placed = page.event("is assigned to").await?;
         let task = placed.split(' ').next().context("it begins with the task")?.to_owned();
-        page.press_on(".event:not(.future):last-child button").await?;
-        let explanation = page.says("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
+        page.dispatch_click(".event:not(.future):last-child button").await?;
+        let explanation = page.expect_text("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
         ensure!(explanation.contains("From the workload"), "{explanation}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("workload"));
         let links = causes(page).await?;
@@ -162,13 +162,14 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
         ensure!(first.contains(&format!("{task} arrives")), "{links:?} of {placed}");
 
         // Jumping to the first cause keeps the same chain of causes on display.
-        let before = page.moment().await?;
+        let before = page.snapshot().await?;
         let script = "const all = document.querySelectorAll('[data-testid=cause] button'); all[all.length - 1].click()";
-        page.ask::<Option<bool>>(script, vec![]).await?;
-        let after = page.until("the arrival", async || Ok(Some(page.moment().await?).filter(|at| *at != before))).await?;
+        page.evaluate::<Option<bool>>(script, vec![]).await?;
+        let after =
+            page.wait_for("the arrival", async || Ok(Some(page.snapshot().await?).filter(|at| *at != before))).await?;
         ensure!(first.starts_with(&after.time), "{first} is not at {}", after.time);
         ensure!(causes(page).await? == links, "another question: {:?}", causes(page).await?);
-        page.says("why-chain", &["was assigned to"]).await.map(drop)
+        page.expect_text("why-chain", &["was assigned to"]).await.map(drop)
     })
     .await
 }
@@ -177,19 +178,20 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
     visit("a_lost_vote_leads_back_to_the_script", async |page| {
-        page.open(&moment("split-vote", 1_500_000)?).await?;
+        page.open(&fragment_at("split-vote", 1_500_000)?).await?;
         page.play(false).await?;
         page.event("the connection is cut").await?;
-        page.press_on(".event:not(.future) button").await?;
-        let explanation = page.says("why-chain", &["blocked by", "From the scenario's script"]).await?;
+        page.dispatch_click(".event:not(.future) button").await?;
+        let explanation = page.expect_text("why-chain", &["blocked by", "From the scenario's script"]).await?;
         ensure!(explanation.to_lowercase().contains("vote"), "{explanation}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
 
         // A refused vote leads back to the input that started the election.
         page.event("refuses").await?;
-        page.press_on(".event:not(.future) button").await?;
-        let links =
-            page.until("the causes", async || Ok(Some(causes(page).await?).filter(|links| links.len() >= 3))).await?;
+        page.dispatch_click(".event:not(.future) button").await?;
+        let links = page
+            .wait_for("the causes", async || Ok(Some(causes(page).await?).filter(|links| links.len() >= 3)))
+            .await?;
         ensure!(links.iter().any(|link| link.contains("becomes a candidate")), "{links:?}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
         Ok(())
@@ -201,7 +203,7 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
 #[ignore = "with --all"]
 async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
     visit("lanes_are_painted_and_reached_by_keyboard", async |page| {
-        page.open(&moment("playground", 12_000_000)?).await?;
+        page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-lanes").await?;
         let painted = "
@@ -211,16 +213,16 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
             const colours = new Set();
             for (let place = 0; place < data.length; place += 4) colours.add((data[place] << 16) | (data[place + 1] << 8) | data[place + 2]);
             return colours.size;";
-        page.until("a picture", async || Ok((page.ask::<usize>(painted, vec![]).await? > 30).then_some(()))).await?;
+        page.wait_for("a picture", async || Ok((page.evaluate::<usize>(painted, vec![]).await? > 30).then_some(()))).await?;
         page.find("spacetime").await?;
-        page.ask::<Option<bool>>("document.querySelector('[data-testid=spacetime]').focus()", vec![]).await?;
+        page.evaluate::<Option<bool>>("document.querySelector('[data-testid=spacetime]').focus()", vec![]).await?;
         let cursor = async || page.attribute("[data-testid=spacetime]", "data-aim").await;
-        let start = page.until("something to point at", async || cursor().await).await?;
+        let start = page.wait_for("something to point at", async || cursor().await).await?;
         let mut seen = vec![start];
         // Move along the lane, to whichever adjacent lane exists, and back in time.
         for keys in [&[Key::Left][..], &[Key::Left], &[Key::Up, Key::Down], &[Key::Left]] {
             let last = seen.last().cloned();
-            let next = page.until("another event", async || {
+            let next = page.wait_for("another event", async || {
                 for key in keys {
                     page.press(&[*key]).await?;
                     if let Some(now) = cursor().await?.filter(|now| Some(now) != last.as_ref()) {
@@ -231,19 +233,19 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
             });
             seen.push(next.await?);
         }
-        page.says("lanes-said", &["0:11.", "·"]).await?;
-        let before = page.moment().await?.time;
+        page.expect_text("lanes-said", &["0:11.", "·"]).await?;
+        let before = page.snapshot().await?.time;
         page.press(&[Key::Enter]).await?;
-        page.says("why-chain", &["Why this happened"]).await?;
-        ensure!(page.moment().await?.time <= before, "{seen:?}");
+        page.expect_text("why-chain", &["Why this happened"]).await?;
+        ensure!(page.snapshot().await?.time <= before, "{seen:?}");
 
         // Zoom in on the time axis, and out again.
-        let span = async || page.ask::<String>("return document.querySelector('.spacetime-head .span').textContent", vec![]).await;
+        let span = async || page.evaluate::<String>("return document.querySelector('.spacetime-head .span').textContent", vec![]).await;
         let before = span().await?;
         page.click("lanes-closer").await?;
-        page.until("a shorter stretch", async || Ok((span().await? != before).then_some(()))).await?;
+        page.wait_for("a shorter stretch", async || Ok((span().await? != before).then_some(()))).await?;
         page.click("lanes-wider").await?;
-        page.until("the same stretch", async || Ok((span().await? == before).then_some(()))).await
+        page.wait_for("the same stretch", async || Ok((span().await? == before).then_some(()))).await
     })
     .await
 }
@@ -252,7 +254,7 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
 #[ignore = "with --all"]
 async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
     visit("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
-        page.open(&moment("playground", 12_000_000)?).await?;
+        page.open(&fragment_at("playground", 12_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-lanes").await?;
         page.click("pin").await?;
@@ -261,35 +263,35 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
         page.click("tab-gantt").await?;
         let both =
             "return [!!document.querySelector('#panel .gantt'), !!document.querySelector('#panel-beside .spacetime')]";
-        page.until("both panels", async || {
-            Ok((page.ask::<(bool, bool)>(both, vec![]).await? == (true, true)).then_some(()))
+        page.wait_for("both panels", async || {
+            Ok((page.evaluate::<(bool, bool)>(both, vec![]).await? == (true, true)).then_some(()))
         })
         .await?;
         let sizes = "
             const box = (name) => document.querySelector(name).getBoundingClientRect();
             return [Math.round(box('.panels').height), Math.round(box('#panel').width)];";
-        let before: (f64, f64) = page.ask(sizes, vec![]).await?;
+        let before: (f64, f64) = page.evaluate(sizes, vec![]).await?;
         for (splitter, key) in [("upper", Key::Up), ("upper", Key::Up), ("between", Key::Left)] {
             let focus = format!("document.querySelector('[data-testid=splitter-{splitter}]').focus()");
-            page.ask::<Option<bool>>(&focus, vec![]).await?;
+            page.evaluate::<Option<bool>>(&focus, vec![]).await?;
             page.press(&[key]).await?;
         }
         let larger = |(height, width): (f64, f64)| height > before.0 + 40.0 && width < before.1 - 20.0;
         let after = page
-            .until("other sizes", async || Ok(Some(page.ask(sizes, vec![]).await?).filter(|now| larger(*now))))
+            .wait_for("other sizes", async || Ok(Some(page.evaluate(sizes, vec![]).await?).filter(|now| larger(*now))))
             .await?;
         page.open("").await?;
         page.find("panel-beside").await?;
-        page.until("the sizes again", async || {
-            Ok((page.ask::<(f64, f64)>(sizes, vec![]).await? == after).then_some(()))
+        page.wait_for("the sizes again", async || {
+            Ok((page.evaluate::<(f64, f64)>(sizes, vec![]).await? == after).then_some(()))
         })
         .await?;
         // A tablet fits only one panel.
-        page.size(900, 900).await?;
-        page.until("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await?;
-        page.size(1440, 900).await?;
+        page.set_viewport(900, 900).await?;
+        page.wait_for("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await?;
+        page.set_viewport(1440, 900).await?;
         page.click("unpin").await?;
-        page.until("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await
+        page.wait_for("one panel", async || Ok(page.text("panel-beside").await?.is_none().then_some(()))).await
     })
     .await
 }
@@ -298,17 +300,17 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
 #[ignore = "with --all"]
 async fn charts_keep_their_data_after_rewinding() -> Result<()> {
     visit("charts_keep_what_was_seen_after_going_back", async |page| {
-        page.open(&moment("playground", 30_000_000)?).await?;
+        page.open(&fragment_at("playground", 30_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-metrics").await?;
         let lines = "return [...document.querySelectorAll('[data-testid=chart] path')].map((path) => path.getAttribute('d').length)";
-        let seen: Vec<usize> = page.until("charts", async || Ok(Some(page.ask::<Vec<usize>>(lines, vec![]).await?).filter(|lengths| lengths.len() == 7))).await?;
+        let seen: Vec<usize> = page.wait_for("charts", async || Ok(Some(page.evaluate::<Vec<usize>>(lines, vec![]).await?).filter(|lengths| lengths.len() == 7))).await?;
         ensure!(seen.iter().all(|length| *length > 40), "{seen:?}");
         page.find("histogram").await?;
         page.scrub(0.04).await?;
-        let back: Vec<usize> = page.ask(lines, vec![]).await?;
+        let back: Vec<usize> = page.evaluate(lines, vec![]).await?;
         ensure!(back == seen, "{back:?} after {seen:?}");
-        let is_dimmed: bool = page.ask("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
+        let is_dimmed: bool = page.evaluate("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
         ensure!(is_dimmed, "what is to come is not veiled");
         Ok(())
     })
@@ -326,44 +328,45 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
             slider.value = arguments[0];
             slider.dispatchEvent(new Event('change', { bubbles: true }));
             return slider.max;";
-        let slider_max: String = page.ask(set, vec![json!("4")]).await?;
-        page.until("a map of a hundred", async || {
+        let slider_max: String = page.evaluate(set, vec![json!("4")]).await?;
+        page.wait_for("a map of a hundred", async || {
             Ok(page.attribute("[data-testid=field]", "data-count").await?.filter(|count| count == "100"))
         })
         .await?;
         page.play(false).await?;
-        page.says("scale", &["100 workers"]).await?;
+        page.expect_text("scale", &["100 workers"]).await?;
 
         // Move between tiles by keyboard, and open a worker's inspector.
-        page.ask::<Option<bool>>("document.querySelector('[data-testid=field-map]').focus()", vec![]).await?;
+        page.evaluate::<Option<bool>>("document.querySelector('[data-testid=field-map]').focus()", vec![]).await?;
         for (key, expected) in [(Key::Right, "0"), (Key::Right, "1"), (Key::Left, "0")] {
             page.press(&[key]).await?;
-            let cursor =
-                async || Ok(page.attribute("[data-testid=field-map]", "data-aim").await?.filter(|cursor| cursor == expected));
-            page.until(expected, cursor).await?;
+            let cursor = async || {
+                Ok(page.attribute("[data-testid=field-map]", "data-aim").await?.filter(|cursor| cursor == expected))
+            };
+            page.wait_for(expected, cursor).await?;
         }
-        page.says("field-said", &["w1", "running"]).await?;
+        page.expect_text("field-said", &["w1", "running"]).await?;
         page.press(&[Key::Enter]).await?;
-        page.says("inspector", &["w1"]).await?;
+        page.expect_text("inspector", &["w1"]).await?;
         page.press(&[Key::Escape]).await?;
 
-        page.until("the slider", async || {
+        page.wait_for("the slider", async || {
             let script = format!("if (!document.querySelector('[data-testid=scale-slider]')) return null; {set}");
-            page.ask::<Option<String>>(&script, vec![json!(slider_max)]).await
+            page.evaluate::<Option<String>>(&script, vec![json!(slider_max)]).await
         })
         .await?;
-        page.until("a map of five thousand", async || {
+        page.wait_for("a map of five thousand", async || {
             Ok(page.attribute("[data-testid=field]", "data-count").await?.filter(|count| count == "5000"))
         })
         .await?;
         page.play(false).await?;
         // The cost curve is measured only once its section is expanded.
-        page.ask::<Option<bool>>("document.querySelector('[data-testid=cost]').click()", vec![]).await?;
-        page.until("the whole curve", async || {
+        page.evaluate::<Option<bool>>("document.querySelector('[data-testid=cost]').click()", vec![]).await?;
+        page.wait_for("the whole curve", async || {
             Ok(page.attribute("[data-testid=cost-curve]", "data-points").await?.filter(|points| points == "11"))
         })
         .await?;
-        page.says("scale", &["heartbeats", "of consensus"]).await.map(drop)
+        page.expect_text("scale", &["heartbeats", "of consensus"]).await.map(drop)
     })
     .await
 }

@@ -5,7 +5,7 @@ use fantoccini::Locator;
 use serde_json::json;
 
 use crate::embed::Host;
-use crate::harness::{Page, few, picture, visit};
+use crate::harness::{Page, sample_evenly, save_screenshot, visit};
 
 /// Values of the `views` parameter, each with a scenario that supports it.
 const VIEWS: [(&str, &str); 12] = [
@@ -24,10 +24,10 @@ const VIEWS: [(&str, &str); 12] = [
 ];
 const WIDTHS: [u32; 4] = [320, 402, 700, 1100];
 /// Fixed iframe sizes: the default of Open edX, and a short one.
-/*>>FIXED_SIZES*/ const LOW: [(u32, u32); 2] = [(402, 402), (700, 500)];
+const FIXED_SIZES: [(u32, u32); 2] = [(402, 402), (700, 500)];
 
 /// Script that lists the layout problems inside the figure's iframe.
-/*>>FIND_PROBLEMS*/ const LOOK: &str = "
+const FIND_PROBLEMS: &str = "
 const [views, low] = arguments;
 const wrong = [];
 const box = (selector) => document.querySelector(selector)?.getBoundingClientRect() ?? { width: 0, height: 0 };
@@ -50,12 +50,12 @@ if (Math.abs(filled - Math.max(root.scrollHeight, innerHeight)) > 3) wrong.push(
 return wrong;";
 
 /// Resizes the iframe. If `height` is `None`, uses the height that the figure requests.
-/*>>resize_frame*/ async fn sized(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
+async fn resize_frame(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
     let script = "heard.length = 0; frame.style.width = `${arguments[0]}px`; if (arguments[1]) frame.style.height = `${arguments[1]}px`;";
-    page.ask::<()>(script, vec![json!(width), json!(height)]).await?;
+    page.evaluate::<()>(script, vec![json!(width), json!(height)]).await?;
     if height.is_none() {
         // A figure sends no message if its height is unchanged at the new width.
-        page.ask::<()>("if (heard.at(-1)) frame.style.height = `${heard.at(-1)}px`", vec![]).await?;
+        page.evaluate::<()>("if (heard.at(-1)) frame.style.height = `${heard.at(-1)}px`", vec![]).await?;
     }
     Ok(())
 }
@@ -64,7 +64,7 @@ return wrong;";
 #[ignore = "with --all"]
 async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
     visit("every_view_is_there_at_every_width", async |page| {
-        page.size(1140, 1000).await?;
+        page.set_viewport(1140, 1000).await?;
         let body = "<iframe id=\"frame\" title=\"figure\" style=\"border: 0; display: block\"></iframe><script>
             window.heard = []; window.ready = 0;
             addEventListener('message', ({ data }) => {
@@ -74,29 +74,29 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
         let host = Host::serve("widths", "<style>body { margin: 0 }</style>", body)?;
         page.client.goto(&host.server.address()).await?;
         let mut problems = Vec::new();
-        for (views, scenario) in few(4, VIEWS) {
+        for (views, scenario) in sample_evenly(4, VIEWS) {
             let address = format!("{}embed/?scenario={scenario}&views={views}&at=6s&language=en", page.address);
             let open = "ready = 0; frame.dataset.free = 'yes'; frame.style.width = '1100px'; frame.src = arguments[0]";
-            page.ask::<()>(open, vec![json!(address)]).await?;
-            page.until(views, async || Ok((page.ask::<u32>("return ready", vec![]).await? > 0).then_some(()))).await?;
+            page.evaluate::<()>(open, vec![json!(address)]).await?;
+            page.wait_for(views, async || Ok((page.evaluate::<u32>("return ready", vec![]).await? > 0).then_some(()))).await?;
             let auto_sizes = WIDTHS.map(|width| (width, None));
-            for (width, height) in auto_sizes.into_iter().chain(LOW.map(|(width, height)| (width, Some(height)))) {
+            for (width, height) in auto_sizes.into_iter().chain(FIXED_SIZES.map(|(width, height)| (width, Some(height)))) {
                 if height.is_some() {
-                    page.ask::<()>("delete frame.dataset.free", vec![]).await?;
+                    page.evaluate::<()>("delete frame.dataset.free", vec![]).await?;
                 }
-                sized(page, width, height).await?;
+                resize_frame(page, width, height).await?;
                 page.client.find(Locator::Css("#frame")).await?.enter_frame().await?;
                 let mut last = Vec::new();
                 let arguments = vec![json!(views), json!(height.is_some())];
                 let settled = page
-                    .until("the figure to fit", async || {
-                        last = page.ask::<Vec<String>>(LOOK, arguments.clone()).await?;
+                    .wait_for("the figure to fit", async || {
+                        last = page.evaluate::<Vec<String>>(FIND_PROBLEMS, arguments.clone()).await?;
                         Ok(last.is_empty().then_some(()))
                     })
                     .await;
                 page.client.clone().enter_parent_frame().await?;
                 let name = format!("embed-{}-{width}{}", views.replace(',', "-"), if height.is_some() { "-low" } else { "" });
-                picture(page, &name).await?;
+                save_screenshot(page, &name).await?;
                 if settled.is_err() {
                     problems.push(format!("{name}: {}", last.join(", ")));
                 }

@@ -6,7 +6,7 @@ use serde_json::json;
 use switchyard::clock::Time;
 
 use crate::{
-    harness::{Page, few, picture, visit},
+    harness::{Page, sample_evenly, save_screenshot, visit},
     leader::leader,
 };
 
@@ -18,7 +18,7 @@ const SIZES: [(u32, u32); 2] = [(720, 450), (320, 640)];
 async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> {
     visit("at_twice_the_size_and_at_320_pixels", async |page| {
         for size in SIZES {
-            every_part(page, size, "zoom", CUT_OFF).await?;
+            check_at_size(page, size, "zoom", CUT_OFF).await?;
         }
         Ok(())
     })
@@ -31,39 +31,39 @@ async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
     visit("what_a_finger_presses", async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
         page.chromium("Emulation.setTouchEmulationEnabled", touch).await?;
-        for (width, height) in few(1, [(320, 640), (390, 844), (844, 390), (768, 1024)]) {
+        for (width, height) in sample_evenly(1, [(320, 640), (390, 844), (844, 390), (768, 1024)]) {
             let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
             page.chromium("Emulation.setDeviceMetricsOverride", metrics).await?;
             page.open("").await?;
-            let coarse: bool = page.ask("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
+            let coarse: bool = page.evaluate("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
             ensure!(coarse, "the browser does not play a finger");
-            look_at_every_part(page, &format!("touch-{width}"), TARGETS).await?;
-            look_at_every_part(page, &format!("touch-{width}"), CUT_OFF).await?;
+            check_every_part(page, &format!("touch-{width}"), TARGETS).await?;
+            check_every_part(page, &format!("touch-{width}"), CUT_OFF).await?;
         }
         Ok(())
     })
     .await
 }
 
-/*>>check_at_size*/ async fn every_part(page: &Page, (width, height): (u32, u32), name: &str, script: &str) -> Result<()> {
-    page.size(width, height).await?;
+async fn check_at_size(page: &Page, (width, height): (u32, u32), name: &str, script: &str) -> Result<()> {
+    page.set_viewport(width, height).await?;
     page.open("").await?;
-    look_at_every_part(page, &format!("{name}-{width}"), script).await
+    check_every_part(page, &format!("{name}-{width}"), script).await
 }
 
 /// Opens each part of the page, runs `script`, and fails if it returns any problems.
-/*>>check_every_part*/ async fn look_at_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
+async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
     leader(page, None).await?;
     page.play(false).await?;
     let check = async |part: &str| -> Result<()> {
-        picture(page, &format!("{name}-{part}")).await?;
-        let problems: Vec<String> = page.ask(script, Vec::new()).await?;
+        save_screenshot(page, &format!("{name}-{part}")).await?;
+        let problems: Vec<String> = page.evaluate(script, Vec::new()).await?;
         ensure!(problems.is_empty(), "{name}, {part}:\n{}", problems.join("\n"));
         Ok(())
     };
     // A narrow layout shows one part at a time, selected by tabs.
     let panes = "return getComputedStyle(document.querySelector('[data-testid=tab-stage]')).display !== 'none'";
-    if page.ask(panes, Vec::new()).await? {
+    if page.evaluate(panes, Vec::new()).await? {
         page.click("tab-stage").await?;
     }
     check("stage").await?;
@@ -77,10 +77,10 @@ async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
         check(tab).await?;
     }
     page.press_with_control('k').await?;
-    page.focused("palette-words").await?;
+    page.expect_focus("palette-words").await?;
     check("palette").await?;
     page.press(&[Key::Escape]).await?;
-    page.until("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
+    page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(()))).await
 }
 
 /// Script that lists anything that overflows the window and any button with clipped text. Horizontally scrolling strips are exempt.
@@ -125,7 +125,7 @@ return found;"#;
 async fn reduced_motion_stops_message_animation() -> Result<()> {
     visit("where_motion_is_unwelcome", async |page| {
         // The distance that a message mark moves per frame depends on the size of the cluster view.
-        page.as_a_newcomer().await?;
+        page.simulate_first_visit().await?;
         // Use a virtual clock, because late frames also increase that distance, and the number of messages in flight varies over time.
         page.virtual_clock(16).await?;
         let (travelling, marks) = steps(page, "no-preference").await?;

@@ -84,8 +84,10 @@ fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
     let balance = [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
     let mut actual = String::new();
     for (role, function, valid_result, line) in queue.into_iter().chain(balance) {
-        let message =
-            error(role, &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"));
+        let message = error(
+            role,
+            &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"),
+        );
         assert!(message.contains("line 4 of"), "{line}: {message}");
         writeln!(actual, "{line}\n    {message}").expect("a string takes it");
     }

@@ -16,26 +16,27 @@ use tokio::runtime::{Builder, Runtime};
 use xtask::browser::{Browser, Driver};
 
 /// The driver's timeout for page loads and scripts.
-/*>>TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A flag that stops Chromium from starting spare processes in advance.
-/*>>NO_SPARE_PROCESSES*/ const LEAN: &str = "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup";
+const NO_SPARE_PROCESSES: &str =
+    "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup";
 
 /// The idle browsers. Invariant: each has one tab, which is blank and unused.
-static IDLE: Mutex<Vec<Borrowed>> = Mutex::new(Vec::new());
+static IDLE: Mutex<Vec<PooledBrowser>> = Mutex::new(Vec::new());
 
 /// The runtime for the connections to the drivers, which outlive the runtime of any one test.
 static CONNECTIONS: LazyLock<Runtime> =
     LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts"));
 
 /// A browser with its driver. Dropping it quits the browser, so a failed test cannot affect others.
-/*>>PooledBrowser*/ pub struct Borrowed {
+pub struct PooledBrowser {
     /// The WebDriver session.
     pub client: Client,
     _driver: Driver,
 }
 
-impl Borrowed {
+impl PooledBrowser {
     /// Takes an idle browser from the pool, or starts a new one.
     pub async fn take() -> Result<Self> {
         let idle = IDLE.lock().expect("no holder panics").pop();
@@ -50,11 +51,15 @@ impl Borrowed {
         let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
         let driver = browser.start_driver()?;
         let mut capabilities = browser.capabilities();
-        capabilities["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.push(LEAN.into());
+        capabilities["goog:chromeOptions"]["args"]
+            .as_array_mut()
+            .context("there are flags")?
+            .push(NO_SPARE_PROCESSES.into());
         capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
-        let limit = PATIENCE.as_millis() as u64;
+        let limit = TIMEOUT.as_millis() as u64;
         capabilities.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
-        let client = ClientBuilder::new(HttpConnector::new()).capabilities(capabilities).connect(&driver.address()).await?;
+        let client =
+            ClientBuilder::new(HttpConnector::new()).capabilities(capabilities).connect(&driver.address()).await?;
         Ok(Self { client, _driver: driver })
     }
 

@@ -17,15 +17,15 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 use xtask::{files::files, scope::is_all, server::Server, site};
 
-use crate::browsers::Borrowed;
+use crate::browsers::PooledBrowser;
 
 /// Whether a benchmark is running. Pages then draw every frame instead of being throttled.
 pub static IS_BENCH: AtomicBool = AtomicBool::new(false);
 
 /// The timeout for waiting on the page.
-/*>>TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// The interval between checks of a condition.
-/*>>POLL_INTERVAL*/ const PAUSE: Duration = Duration::from_millis(40);
+const POLL_INTERVAL: Duration = Duration::from_millis(40);
 
 /// A browser connected to the served site.
 pub struct Page {
@@ -34,7 +34,7 @@ pub struct Page {
     /// The site's base URL, with a trailing slash.
     pub address: String,
     /// The browsers that go back to the pool when the test has passed: this one, and those of [`Page::another`].
-    borrowed: RefCell<Vec<Borrowed>>,
+    borrowed: RefCell<Vec<PooledBrowser>>,
 }
 
 /// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
@@ -55,7 +55,7 @@ pub async fn visit_under(name: &str, base: &str, test: impl AsyncFnOnce(&Page) -
 pub async fn visit_at(name: &str, address: String, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     let page = Page::fresh(address).await?;
     let outcome = match test(&page).await {
-        Ok(()) => page.complaints().await.and_then(|problems| {
+        Ok(()) => page.console_problems().await.and_then(|problems| {
             ensure!(problems.is_empty(), "the browser complained:\n{}", problems.join("\n"));
             Ok(())
         }),
@@ -83,7 +83,7 @@ impl Page {
 
     /// Takes a browser from the pool and clears its data for `address`, because an earlier test's server may have used the same port.
     async fn fresh(address: String) -> Result<Self> {
-        let browser = Borrowed::take().await?;
+        let browser = PooledBrowser::take().await?;
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
         let page = Self::new(browser.client.clone(), address);
         page.borrowed.borrow_mut().push(browser);
@@ -91,33 +91,33 @@ impl Page {
         page.chromium("Network.clearBrowserCache", json!({})).await?;
         page.chromium("Browser.resetPermissions", json!({})).await?;
         page.chromium("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
-        page.complaints().await?;
-        page.size(1440, 900).await?;
+        page.console_problems().await?;
+        page.set_viewport(1440, 900).await?;
         if !is_all() && !IS_BENCH.load(Relaxed) {
-            page.before_pages(include_str!("harness/throttle.js")).await?;
+            page.add_init_script(include_str!("harness/throttle.js")).await?;
         }
         // Most tests need the detailed view of the whole cluster and rely on timing, so they start with a returning visitor's settings.
-        page.before_pages("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
+        page.add_init_script("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
     }
 
     /// Clears the preset view settings, so that pages open as on a first visit.
-    /*>>simulate_first_visit*/ pub async fn as_a_newcomer(&self) -> Result<()> {
-        self.before_pages(
+    pub async fn simulate_first_visit(&self) -> Result<()> {
+        self.add_init_script(
             "for (const key of ['closer', 'cluster', 'eased']) localStorage.removeItem(`switchyard.${key}`)",
         )
         .await
     }
 
     /// Simulates a first visit, except that every scenario opens with the view of the whole cluster and its boards.
-    /*>>simulate_first_visit_with_cluster_view*/ pub async fn as_a_newcomer_to_the_cluster(&self) -> Result<()> {
-        self.as_a_newcomer().await?;
-        self.before_pages("localStorage['switchyard.cluster'] = 'yes'").await
+    pub async fn simulate_first_visit_with_cluster_view(&self) -> Result<()> {
+        self.simulate_first_visit().await?;
+        self.add_init_script("localStorage['switchyard.cluster'] = 'yes'").await
     }
 
     /// Runs `script` before the scripts of every page opened from now on. Exceptions, such as from unavailable storage, are ignored.
-    /*>>add_init_script*/ pub async fn before_pages(&self, script: &str) -> Result<()> {
+    pub async fn add_init_script(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
         self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await.map(drop)
     }
@@ -131,49 +131,49 @@ impl Page {
 
     /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by `step_ms`, up to the time that [`Page::grant_time`] allows.
     pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
-        self.before_pages(&format!("const STEP = {step_ms};\n{}", include_str!("harness/clock.js"))).await
+        self.add_init_script(&format!("const STEP = {step_ms};\n{}", include_str!("harness/clock.js"))).await
     }
 
     /// Allows the [`Page::virtual_clock`] to advance by another `ms` milliseconds.
-    /*>>grant_time*/ pub async fn grant(&self, ms: u32) -> Result<()> {
-        self.ask("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
+    pub async fn grant_time(&self, ms: u32) -> Result<()> {
+        self.evaluate("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
     }
 
     /// Grants `ms` milliseconds of virtual time and waits until they have passed.
-    /*>>advance_time*/ pub async fn pass(&self, ms: u32) -> Result<()> {
-        self.grant(ms).await?;
-        let is_over = async || Ok(self.ask::<bool>("return granted <= 0", Vec::new()).await?.then_some(()));
-        self.until("the time that was granted to pass", is_over).await
+    pub async fn advance_time(&self, ms: u32) -> Result<()> {
+        self.grant_time(ms).await?;
+        let is_over = async || Ok(self.evaluate::<bool>("return granted <= 0", Vec::new()).await?.then_some(()));
+        self.wait_for("the time that was granted to pass", is_over).await
     }
 
     /// Runs `script` in the page and deserialises its return value.
-    /*>>evaluate*/ pub async fn ask<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
+    pub async fn evaluate<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
         let answer = self.client.execute(script, arguments).await?;
         serde_json::from_value(answer.clone()).with_context(|| format!("the page answered {answer}"))
     }
 
     /// Calls `poll` until it returns `Some`. `description` names the condition in errors.
-    /*>>wait_for*/ pub async fn until<T>(&self, description: &str, mut poll: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
-        let deadline = Instant::now() + PATIENCE;
+    pub async fn wait_for<T>(&self, description: &str, mut poll: impl AsyncFnMut() -> Result<Option<T>>) -> Result<T> {
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             if let Some(found) = poll().await.with_context(|| format!("while waiting for {description}"))? {
                 return Ok(found);
             }
             if Instant::now() > deadline {
-                bail!("waited {} s for {description}", PATIENCE.as_secs());
+                bail!("waited {} s for {description}", TIMEOUT.as_secs());
             }
-            sleep(PAUSE).await;
+            sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Waits until the JavaScript expression `condition` is true. The expression may use `one(css)` for `document.querySelector`.
-    /*>>wait_for_js*/ pub async fn holds(&self, description: &str, condition: &str) -> Result<()> {
+    pub async fn wait_for_js(&self, description: &str, condition: &str) -> Result<()> {
         let script = format!("const one = (css) => document.querySelector(css); return !!({condition})");
-        self.until(description, async || Ok(self.ask::<bool>(&script, Vec::new()).await?.then_some(()))).await
+        self.wait_for(description, async || Ok(self.evaluate::<bool>(&script, Vec::new()).await?.then_some(()))).await
     }
 
     /// Emulates a viewport of this size.
-    /*>>set_viewport*/ pub async fn size(&self, width: u32, height: u32) -> Result<()> {
+    pub async fn set_viewport(&self, width: u32, height: u32) -> Result<()> {
         let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         self.chromium("Emulation.setDeviceMetricsOverride", metrics).await.map(drop)
     }
@@ -181,12 +181,12 @@ impl Page {
     /// Sends a Chrome DevTools Protocol command.
     pub async fn chromium(&self, command: &str, parameters: Value) -> Result<Value> {
         let body = json!({ "cmd": command, "params": parameters });
-        Ok(self.client.issue_cmd(Own { path: "goog/cdp/execute", body }).await?)
+        Ok(self.client.issue_cmd(VendorCommand { path: "goog/cdp/execute", body }).await?)
     }
 
     /// Returns the console's errors and warnings since the last call, including those about blocked content.
-    /*>>console_problems*/ pub async fn complaints(&self) -> Result<Vec<String>> {
-        let log = self.client.issue_cmd(Own { path: "se/log", body: json!({ "type": "browser" }) }).await?;
+    pub async fn console_problems(&self) -> Result<Vec<String>> {
+        let log = self.client.issue_cmd(VendorCommand { path: "se/log", body: json!({ "type": "browser" }) }).await?;
         let entries = log.as_array().context("a log is a list")?;
         let problems = entries.iter().filter(|entry| entry["level"] == "SEVERE" || entry["level"] == "WARNING");
         Ok(problems.map(|entry| entry["message"].to_string()).collect())
@@ -195,12 +195,12 @@ impl Page {
 
 /// A vendor-specific WebDriver command.
 #[derive(Debug)]
-/*>>VendorCommand*/ struct Own {
+struct VendorCommand {
     path: &'static str,
     body: Value,
 }
 
-impl WebDriverCompatibleCommand for Own {
+impl WebDriverCompatibleCommand for VendorCommand {
     fn endpoint(&self, base: &url::Url, session: Option<&str>) -> Result<url::Url, url::ParseError> {
         base.join(&format!("session/{}/{}", session.unwrap_or_default(), self.path))
     }
@@ -211,7 +211,7 @@ impl WebDriverCompatibleCommand for Own {
 }
 
 /// Returns `count` evenly spaced items from the first to the last, or all items if the tests run with `--all`.
-/*>>sample_evenly*/ pub fn few<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
+pub fn sample_evenly<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let items = Vec::from_iter(items);
     let last = items.len().saturating_sub(1);
     let is_taken = |index: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index);
@@ -219,7 +219,7 @@ impl WebDriverCompatibleCommand for Own {
 }
 
 /// Saves a screenshot in `target/shots/` for manual review, if the tests run with `--all`.
-/*>>save_screenshot*/ pub async fn picture(page: &Page, name: &str) -> Result<()> {
+pub async fn save_screenshot(page: &Page, name: &str) -> Result<()> {
     if is_all() {
         let shots = root()?.join("target/shots");
         fs::create_dir_all(&shots)?;
@@ -243,12 +243,12 @@ impl Background {
     }
 
     /// Waits until `is_ready` returns true. Fails if the process exits or `timeout` passes first.
-    /*>>wait_until_ready*/ pub async fn until(&mut self, timeout: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
+    pub async fn wait_until_ready(&mut self, timeout: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
         let deadline = Instant::now() + timeout;
         while !is_ready() {
             ensure!(self.0.try_wait()?.is_none(), "the program ended before it was ready");
             ensure!(Instant::now() < deadline, "waited {} s for the program", timeout.as_secs());
-            sleep(PAUSE).await;
+            sleep(POLL_INTERVAL).await;
         }
         Ok(())
     }

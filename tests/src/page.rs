@@ -21,7 +21,7 @@ use crate::harness::Page;
 
 /// A snapshot of what the page displays about the simulation.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-/*>>PageSnapshot*/ pub struct Moment {
+pub struct PageSnapshot {
     /// The clock's text.
     pub time: String,
     /// Whether the simulation is playing.
@@ -61,7 +61,7 @@ const IN_MENU: [&str; 12] = [
     "theme",
 ];
 
-/*>>SNAPSHOT_SCRIPT*/ const MOMENT: &str = r#"
+const SNAPSHOT_SCRIPT: &str = r#"
 const shown = (name) => document.querySelector(`[data-testid="${name}"]`);
 const titles = (card, what) => [...card.querySelectorAll(what)].map((element) => element.dataset.name);
 return {
@@ -88,7 +88,7 @@ pub struct Focus {
     pub seen: bool,
 }
 
-/*>>FOCUS_SCRIPT*/ const FOCUS: &str = r#"
+const FOCUS_SCRIPT: &str = r#"
 const it = document.activeElement;
 if (!it || it === document.body) return null;
 const ringed = (style) => style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 2;
@@ -98,11 +98,11 @@ return {
   seen: around.some((one) => ringed(getComputedStyle(one))) || ringed(getComputedStyle(it, "::after")),
 };"#;
 
-/*>>EVENTS_SCRIPT*/ const EVENTS: &str = r#"
+const EVENTS_SCRIPT: &str = r#"
 return [...document.querySelectorAll('[data-testid="event"]:not(.future)')]
   .map((line) => line.querySelector("button > span:last-child").textContent);"#;
 
-impl Moment {
+impl PageSnapshot {
     /// Returns the displayed time in seconds.
     pub fn seconds(&self) -> f64 {
         let parts = self.time.split(':').map(|part| part.parse::<f64>().unwrap_or(f64::NAN));
@@ -124,17 +124,17 @@ impl Page {
     /// Returns the attribute `name` of the first element that matches `selector`.
     pub async fn attribute(&self, selector: &str, name: &str) -> Result<Option<String>> {
         let script = "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
-        self.ask(script, vec![json!(selector), json!(name)]).await
+        self.evaluate(script, vec![json!(selector), json!(name)]).await
     }
 
     /// Dispatches a click event on the first element that matches `selector`, even if it is out of view.
-    /*>>dispatch_click*/ pub async fn press_on(&self, selector: &str) -> Result<()> {
+    pub async fn dispatch_click(&self, selector: &str) -> Result<()> {
         let script = "
             const found = document.querySelector(arguments[0]);
             found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
             return !!found;";
-        let pressed = async || Ok(self.ask::<bool>(script, vec![json!(selector)]).await?.then_some(()));
-        self.until(selector, pressed).await
+        let pressed = async || Ok(self.evaluate::<bool>(script, vec![json!(selector)]).await?.then_some(()));
+        self.wait_for(selector, pressed).await
     }
 
     /// Loads `path` from scratch, even if only its fragment differs from the current URL.
@@ -143,13 +143,13 @@ impl Page {
         self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())?;
         // On a busy machine the driver can return before the new page is parsed. The script may fail during a redirect.
         let script = "return location.href !== 'about:blank' && document.readyState !== 'loading'";
-        self.until(path, async || Ok(self.ask(script, Vec::new()).await.unwrap_or(false).then_some(()))).await
+        self.wait_for(path, async || Ok(self.evaluate(script, Vec::new()).await.unwrap_or(false).then_some(()))).await
     }
 
     /// Loads the playground with the URL `fragment`, which may be empty, and waits until it has started.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
-        self.until("the program", async || Ok(self.text("time").await?.filter(|time| !time.is_empty()))).await?;
+        self.wait_for("the program", async || Ok(self.text("time").await?.filter(|time| !time.is_empty()))).await?;
         Ok(())
     }
 
@@ -160,12 +160,12 @@ impl Page {
     }
 
     /// Opens the default scenario after its first election and without its scripted faults, which would disturb a slow test. Playback is started by keyboard, so nothing has been clicked.
-    /*>>open_without_faults*/ pub async fn open_calm(&self) -> Result<()> {
+    pub async fn open_without_faults(&self) -> Result<()> {
         let mut scenario = builtin::scenario("playground").context("it is built in")?;
         scenario.script.truncate(1);
         self.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         self.type_text("k").await?;
-        self.until("time to pass", async || Ok(self.moment().await?.playing.then_some(()))).await
+        self.wait_for("time to pass", async || Ok(self.snapshot().await?.playing.then_some(()))).await
     }
 
     /// Opens the playground and pauses it.
@@ -176,31 +176,32 @@ impl Page {
 
     /// Starts or pauses playback. A short run may end before the test sees it play.
     pub async fn play(&self, playing: bool) -> Result<()> {
-        let before = self.moment().await?;
+        let before = self.snapshot().await?;
         if before.playing != playing {
             self.click("play").await?;
         }
         let description = if playing { "time to pass" } else { "time to stand still" };
-        let has_taken_effect = |now: Moment| now.playing == playing || playing && now.time != before.time;
-        self.until(description, async || Ok(has_taken_effect(self.moment().await?).then_some(()))).await
+        let has_taken_effect = |now: PageSnapshot| now.playing == playing || playing && now.time != before.time;
+        self.wait_for(description, async || Ok(has_taken_effect(self.snapshot().await?).then_some(()))).await
     }
 
     /// Returns a snapshot of what the page displays.
-    /*>>snapshot*/ pub async fn moment(&self) -> Result<Moment> {
-        self.ask(MOMENT, Vec::new()).await
+    pub async fn snapshot(&self) -> Result<PageSnapshot> {
+        self.evaluate(SNAPSHOT_SCRIPT, Vec::new()).await
     }
 
     /// Returns the text of the first element with the test id `id`, if there is one.
     pub async fn text(&self, id: &str) -> Result<Option<String>> {
         let script = "return document.querySelector(`[data-testid=\"${arguments[0]}\"]`)?.textContent.trim() ?? null";
-        self.ask(script, vec![json!(id)]).await
+        self.evaluate(script, vec![json!(id)]).await
     }
 
     /// Waits until the element with the test id `id` contains all `phrases`, and returns its text.
-    /*>>expect_text*/ pub async fn says(&self, id: &str, phrases: &[&str]) -> Result<String> {
+    pub async fn expect_text(&self, id: &str, phrases: &[&str]) -> Result<String> {
         let description = format!("{id} to say {phrases:?}");
-        let matching_text = async || Ok(self.text(id).await?.filter(|text| phrases.iter().all(|phrase| text.contains(phrase))));
-        let waited = self.until(&description, matching_text).await;
+        let matching_text =
+            async || Ok(self.text(id).await?.filter(|text| phrases.iter().all(|phrase| text.contains(phrase))));
+        let waited = self.wait_for(&description, matching_text).await;
         match waited {
             Ok(text) => Ok(text),
             Err(error) => Err(error.context(format!("{id} says {:?}", self.text(id).await?))),
@@ -211,24 +212,24 @@ impl Page {
     pub async fn find(&self, id: &str) -> Result<Element> {
         let selector = format!("[data-testid='{id}']");
         let found = async || Ok(self.client.find(Locator::Css(&selector)).await.ok());
-        self.until(id, found).await
+        self.wait_for(id, found).await
     }
 
     /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary. Retries if a redraw makes the click fail.
     pub async fn click(&self, id: &str) -> Result<()> {
         if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
-            self.until("the menu to open", async || Ok(self.find("menu").await?.click().await.ok())).await?;
+            self.wait_for("the menu to open", async || Ok(self.find("menu").await?.click().await.ok())).await?;
         }
         let is_folded =
             "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
         let click = async || {
-            if self.ask::<bool>(is_folded, vec![json!(id)]).await? {
+            if self.evaluate::<bool>(is_folded, vec![json!(id)]).await? {
                 // A click that fails is tried again.
                 let _ = self.find("more-verbs").await?.click().await;
             }
             Ok(self.find(id).await?.click().await.ok())
         };
-        self.until(&format!("{id} to take a click"), click).await
+        self.wait_for(&format!("{id} to take a click"), click).await
     }
 
     /// Clicks the elements with these test ids in order.
@@ -274,7 +275,7 @@ impl Page {
 
     /// Returns the focused element, or `None` if the document body has the focus.
     pub async fn focus(&self) -> Result<Option<Focus>> {
-        let found: Option<Focus> = self.ask(FOCUS, Vec::new()).await?;
+        let found: Option<Focus> = self.evaluate(FOCUS_SCRIPT, Vec::new()).await?;
         let Some(mut focus) = found else { return Ok(None) };
         // Get the accessible name that the browser computes for screen readers.
         let expression = json!({ "expression": "document.activeElement" });
@@ -286,10 +287,10 @@ impl Page {
     }
 
     /// Waits until the element with the test id or id `id` has the focus, and checks that it has a focus ring and an accessible name.
-    /*>>expect_focus*/ pub async fn focused(&self, id: &str) -> Result<Focus> {
+    pub async fn expect_focus(&self, id: &str) -> Result<Focus> {
         let description = format!("the focus on {id}");
         let matching_focus = async || Ok(self.focus().await?.filter(|focus| focus.id == id));
-        let waited = self.until(&description, matching_focus).await;
+        let waited = self.wait_for(&description, matching_focus).await;
         let Ok(focus) = waited else { bail!("{description} does not come: it is on {:?}", self.focus().await?) };
         ensure!(focus.seen, "{id} does not show that it has the focus");
         ensure!(!focus.name.is_empty(), "{id} has no name");
@@ -305,7 +306,7 @@ impl Page {
 
     /// Presses `-` or `+` until the speed is as wanted, such as `1/10×`.
     pub async fn set_speed(&self, key: &str, wanted: &str) -> Result<()> {
-        self.until(wanted, async || {
+        self.wait_for(wanted, async || {
             if self.text("speed").await?.as_deref() == Some(wanted) {
                 return Ok(Some(()));
             }
@@ -316,7 +317,7 @@ impl Page {
     }
 
     /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows that time.
-    pub async fn scrub(&self, share: f64) -> Result<Moment> {
+    pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;
         let max_ms: f64 = scrubber.attr("aria-valuemax").await?.context("a slider has an end")?.parse()?;
@@ -331,14 +332,14 @@ impl Page {
         let wanted = share * max_ms / 1e3;
         let pixel = max_ms / 1e3 / width;
         let description = format!("a click at {} of {width} pixels from {left} to lead to {wanted} s", width * share);
-        let near = |snapshot: &Moment| (snapshot.seconds() - wanted).abs() <= 2.0 * pixel;
-        self.until(&description, async || Ok(Some(self.moment().await?).filter(near))).await
+        let near = |snapshot: &PageSnapshot| (snapshot.seconds() - wanted).abs() <= 2.0 * pixel;
+        self.wait_for(&description, async || Ok(Some(self.snapshot().await?).filter(near))).await
     }
 
     /// Selects the option `value` in the `<select>` with the test id `id`.
     pub async fn choose(&self, id: &str, value: &str) -> Result<()> {
         let chosen = async || Ok(self.find(id).await?.select_by_value(value).await.ok());
-        self.until(&format!("{id} to take {value}"), chosen).await
+        self.wait_for(&format!("{id} to take {value}"), chosen).await
     }
 
     /// Replaces the content of a text field in one step, as pasting does.
@@ -349,7 +350,7 @@ impl Page {
             field.select();
             return document.execCommand(arguments[1] ? 'insertText' : 'delete', false, arguments[1])";
         self.find(id).await?;
-        ensure!(self.ask::<bool>(script, vec![json!(id), json!(text)]).await?, "{id} does not take text");
+        ensure!(self.evaluate::<bool>(script, vec![json!(id), json!(text)]).await?, "{id} does not take text");
         Ok(())
     }
 
@@ -360,8 +361,8 @@ impl Page {
         }
         self.fill("event-filter", phrase).await?;
         let lower = phrase.to_lowercase();
-        self.until("the filter to work", async || {
-            let lines: Vec<String> = self.ask(EVENTS, Vec::new()).await?;
+        self.wait_for("the filter to work", async || {
+            let lines: Vec<String> = self.evaluate(EVENTS_SCRIPT, Vec::new()).await?;
             Ok(lines.iter().all(|line| line.to_lowercase().contains(&lower)).then_some(lines))
         })
         .await
@@ -369,15 +370,15 @@ impl Page {
 
     /// Waits for an event whose text contains `phrase`.
     pub async fn event(&self, phrase: &str) -> Result<String> {
-        self.until(&format!("the event {phrase:?}"), async || Ok(self.events(phrase).await?.pop())).await
+        self.wait_for(&format!("the event {phrase:?}"), async || Ok(self.events(phrase).await?.pop())).await
     }
 
     /// Waits until the URL encodes the displayed time, and returns the decoded link.
     pub async fn link(&self) -> Result<Link> {
-        self.until("the address to be about this moment", async || {
+        self.wait_for("the address to be about this moment", async || {
             let address = self.client.current_url().await?;
             let Ok(link) = link::decode(address.as_str()) else { return Ok(None) };
-            let shown = self.moment().await?.seconds();
+            let shown = self.snapshot().await?.seconds();
             Ok(((shown * 1e3).round() as u64 == link.at.0 / 1_000).then_some(link))
         })
         .await

@@ -23,7 +23,7 @@ use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use witness::Witness;
+use witness::CoverageTracker;
 
 /// The number of tasks in a run under load.
 pub const TASKS: u64 = 50;
@@ -43,14 +43,14 @@ pub struct Outcome {
     /// The number of completed tasks.
     pub completed: u64,
     /// The first violated invariant, if any.
-    /*>>violation*/ pub broken: Option<Invariant>,
-    /*>>goals_reached*/ happened: Vec<&'static str>,
+    pub violation: Option<Invariant>,
+    goals_reached: Vec<&'static str>,
 }
 
 impl Outcome {
     /// Returns whether all tasks completed without a violation.
-    /*>>passed*/ pub fn is_good(&self) -> bool {
-        self.completed == TASKS && self.broken.is_none()
+    pub fn passed(&self) -> bool {
+        self.completed == TASKS && self.violation.is_none()
     }
 }
 
@@ -58,15 +58,15 @@ impl Outcome {
 #[derive(Clone, Debug, Default)]
 pub struct Report {
     /// A description of each seed that failed a check or left tasks unfinished.
-    /*>>failures*/ pub bad: Vec<String>,
+    pub failures: Vec<String>,
     /// The number of seeds that reached each coverage goal. A goal with no seeds means that the runs were too easy.
-    /*>>coverage*/ pub happened: BTreeMap<&'static str, u64>,
+    pub coverage: BTreeMap<&'static str, u64>,
 }
 
 impl Report {
     /// Returns the coverage goals that no seed reached.
-    /*>>missed_goals*/ pub fn never(&self) -> Vec<&'static str> {
-        self.happened.iter().filter(|(_, count)| **count == 0).map(|(goal, _)| *goal).collect()
+    pub fn missed_goals(&self) -> Vec<&'static str> {
+        self.coverage.iter().filter(|(_, count)| **count == 0).map(|(goal, _)| *goal).collect()
     }
 }
 
@@ -87,7 +87,8 @@ impl Trial {
     fn control(self, params: &[(&str, &str)]) -> String {
         let supported = ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
         // Faults make a clock wrong by up to a quarter, and a lease has to allow for that.
-        let candidates = params.iter().copied().chain([("drift", "0.25")]).chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
+        let candidates =
+            params.iter().copied().chain([("drift", "0.25")]).chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
         let settings = candidates.filter(|(key, _)| supported.iter().any(|param| param.key == *key));
         let settings: Vec<_> = settings.map(|(key, value)| format!("{key}: {value}")).collect();
         format!("{{{}: {{{}}}}}", self.protocol, settings.join(", "))
@@ -102,30 +103,33 @@ impl Trial {
     pub fn run(self, seed: u64, prepare: impl FnOnce(&mut World)) -> Outcome {
         let [mut load, mut storm] = self.scenarios(seed).each_ref().map(world);
         prepare(&mut load);
-        let mut coverage = Witness::default();
+        let mut coverage = CoverageTracker::default();
         while load.tally().completed < TASKS && load.now() < load.until() {
             load.run(load.now() + Duration::SECOND, &mut coverage);
         }
         load.run(load.now() + Duration::SECOND, &mut coverage);
         storm.run(Time::NEVER, &mut coverage);
-        let violation = load.broken().or(storm.broken()).map(|violation| violation.invariant);
-        Outcome { completed: load.tally().completed, broken: violation, happened: coverage.happened }
+        let violation = load.violation().or(storm.violation()).map(|violation| violation.invariant);
+        Outcome { completed: load.tally().completed, violation, goals_reached: coverage.goals_reached }
     }
 
     /// Runs `seeds` on all cores, calling `on_seed_done` after each. A panic counts as no tasks completed.
     pub fn run_all(self, seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
         let run = |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
         let outcomes = each_seed(seeds, run, on_seed_done);
-        let mut report =
-            Report { bad: Vec::new(), happened: witness::sometimes(self.protocol).map(|goal| (goal, 0)).collect() };
+        let mut report = Report {
+            failures: Vec::new(),
+            coverage: witness::coverage_goals(self.protocol).map(|goal| (goal, 0)).collect(),
+        };
         for (seed, outcome) in outcomes {
             let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
-            outcome.happened.iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1);
-            if !outcome.is_good() {
-                let violation = outcome.broken.map_or_else(String::new, |violation| format!(", broken: {violation:?}"));
-                report.bad.push(format!("seed {seed}: {} of {TASKS} tasks done{violation}", outcome.completed));
+            outcome.goals_reached.iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+            if !outcome.passed() {
+                let violation =
+                    outcome.violation.map_or_else(String::new, |violation| format!(", broken: {violation:?}"));
+                report.failures.push(format!("seed {seed}: {} of {TASKS} tasks done{violation}", outcome.completed));
             } else if let Err(failure) = liveness {
-                report.bad.push(format!(
+                report.failures.push(format!(
                     "seed {seed}: {failure}; `soak liveness {seed} {}` prints the scenario",
                     self.protocol
                 ));
@@ -135,16 +139,16 @@ impl Trial {
     }
 
     /// Returns the first invariant that `scenario` violates and the time, if the deliberate bug is known to violate it.
-    /*>>expected_violation*/ pub fn harm(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
+    pub fn expected_violation(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
         let mut world = world(scenario);
-        while world.broken().is_none() && world.step(&mut ()) {}
-        let violation = world.broken()?.invariant;
+        while world.violation().is_none() && world.step(&mut ()) {}
+        let violation = world.violation()?.invariant;
         self.mistake?.1.contains(&violation).then_some((violation, world.now()))
     }
 
     /// Returns the first seed whose storm exposes the deliberate bug, with the violated invariant.
-    /*>>find_violating_seed*/ pub fn hunt(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
-        seeds.find_map(|seed| Some((seed, self.harm(&storm::scenario(self, seed))?.0)))
+    pub fn find_violating_seed(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
+        seeds.find_map(|seed| Some((seed, self.expected_violation(&storm::scenario(self, seed))?.0)))
     }
 
     /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate bug.
@@ -158,13 +162,14 @@ impl Trial {
                 if first + length <= scenario.script.len() {
                     let mut shorter = scenario.clone();
                     shorter.script.drain(first..first + length);
-                    if self.harm(&shorter).is_some() {
+                    if self.expected_violation(&shorter).is_some() {
                         scenario = shorter;
                     }
                 }
             }
             if scenario.script.len() == steps {
-                let until = self.harm(&scenario).map(|(_, at)| Time((at.0 + 1).next_multiple_of(100_000)));
+                let until =
+                    self.expected_violation(&scenario).map(|(_, at)| Time((at.0 + 1).next_multiple_of(100_000)));
                 return Scenario { until, ..scenario };
             }
         }
@@ -179,8 +184,9 @@ fn each_seed<T: Send>(
 ) -> BTreeMap<u64, Option<T>> {
     let workers = thread::available_parallelism().map_or(1, NonZero::get);
     let attempt = |seed| (seed, panic::catch_unwind(|| run(seed)).ok());
-    let run_share =
-        |worker| seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| on_seed_done()).collect::<Vec<_>>();
+    let run_share = |worker| {
+        seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| on_seed_done()).collect::<Vec<_>>()
+    };
     thread::scope(|scope| {
         let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || run_share(worker))).collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
@@ -194,11 +200,11 @@ fn report(
     run: fn(u64) -> Result<Vec<&'static str>, String>,
     on_seed_done: impl Fn() + Sync,
 ) -> Report {
-    let mut report = Report { bad: Vec::new(), happened: goals.iter().map(|goal| (*goal, 0)).collect() };
+    let mut report = Report { failures: Vec::new(), coverage: goals.iter().map(|goal| (*goal, 0)).collect() };
     for (seed, outcome) in each_seed(seeds, run, on_seed_done) {
         match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
-            Ok(reached) => reached.into_iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1),
-            Err(error) => report.bad.push(format!("seed {seed}: {error}")),
+            Ok(reached) => reached.into_iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1),
+            Err(error) => report.failures.push(format!("seed {seed}: {error}")),
         }
     }
     report

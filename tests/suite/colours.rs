@@ -10,7 +10,7 @@ use palette::{
 const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
 /// The minimum CIEDE2000 difference between two colours with different meanings. A difference of about 2 is just visible side by side.
-/*>>MIN_DIFFERENCE*/ const APART: f32 = 9.0;
+const MIN_DIFFERENCE: f32 = 9.0;
 
 /// Matrices that simulate each kind of colour vision in linear RGB: G. M. Machado, M. M. Oliveira, L. A. F. Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency", IEEE TVCG 15(6), 2009, table 1, severity 1.0.
 const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
@@ -47,26 +47,29 @@ fn colour(theme: &Theme, name: &str) -> Srgb<f32> {
     parsed.into_format()
 }
 
-/*>>perceived*/ fn seen(colour: Srgb<f32>, matrix: &[[f32; 3]; 3]) -> Lab {
+fn perceived(colour: Srgb<f32>, matrix: &[[f32; 3]; 3]) -> Lab {
     let LinSrgb { red, green, blue, .. } = colour.into_linear();
     let [red, green, blue] = matrix.map(|row| (row[0] * red + row[1] * green + row[2] * blue).clamp(0.0, 1.0));
     LinSrgb::new(red, green, blue).into_color()
 }
 
-/*>>numbered_tokens*/ fn family(name: &str, count: usize) -> Vec<String> {
+fn numbered_tokens(name: &str, count: usize) -> Vec<String> {
     (0..count).map(|index| format!("{name}-{index}")).collect()
 }
 
 #[test]
 fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
     for (name, theme) in themes() {
-        for members in [family("term", 6), family("class", 8)] {
+        for members in [numbered_tokens("term", 6), numbered_tokens("class", 8)] {
             for (vision, matrix) in &VISIONS {
                 for (index, first) in members.iter().enumerate() {
                     for second in &members[..index] {
-                        let [a, b] = [first, second].map(|token| seen(colour(&theme, token), matrix));
+                        let [a, b] = [first, second].map(|token| perceived(colour(&theme, token), matrix));
                         let difference = a.difference(b);
-                        assert!(difference >= APART, "{name}, {vision}: {first} and {second} are {difference} apart");
+                        assert!(
+                            difference >= MIN_DIFFERENCE,
+                            "{name}, {vision}: {first} and {second} are {difference} apart"
+                        );
                     }
                 }
             }
@@ -76,27 +79,32 @@ fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
 
 #[test]
 fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
-    /*>>BACKGROUNDS*/ const GROUNDS: [&str; 3] = ["panel", "ground", "stage"];
+    const BACKGROUNDS: [&str; 3] = ["panel", "ground", "stage"];
     for (name, theme) in themes() {
-        let contrast = |foreground: &str, background: &str| colour(&theme, foreground).relative_contrast(colour(&theme, background));
+        let contrast = |foreground: &str, background: &str| {
+            colour(&theme, foreground).relative_contrast(colour(&theme, background))
+        };
         let assert_contrast = |min: f32, foreground: &str, background: &str| {
             let actual = contrast(foreground, background);
             assert!(actual >= min, "{name}: {foreground} on {background} has a contrast of {actual}");
         };
-        for background in GROUNDS {
-            ["ink", "soft", "accent", "bad", "good"].into_iter().for_each(|text| assert_contrast(4.5, text, background));
+        for background in BACKGROUNDS {
+            ["ink", "soft", "accent", "bad", "good"]
+                .into_iter()
+                .for_each(|text| assert_contrast(4.5, text, background));
             ["line-strong", "link"].into_iter().for_each(|line| assert_contrast(3.0, line, background));
-            let marks = [family("term", 6), family("class", 8)].concat();
+            let marks = [numbered_tokens("term", 6), numbered_tokens("class", 8)].concat();
             marks.iter().for_each(|mark| assert_contrast(3.0, mark, background));
         }
-        family("term", 6).iter().for_each(|term| assert_contrast(4.5, "on-term-ink", term));
-        family("class", 8).iter().for_each(|class| assert_contrast(4.5, "on-class", class));
-        let tinted_pairs = [("accent", "accent-wash"), ("ink", "accent-wash"), ("ink", "bad-wash"), ("bad", "bad-wash")];
+        numbered_tokens("term", 6).iter().for_each(|term| assert_contrast(4.5, "on-term-ink", term));
+        numbered_tokens("class", 8).iter().for_each(|class| assert_contrast(4.5, "on-class", class));
+        let tinted_pairs =
+            [("accent", "accent-wash"), ("ink", "accent-wash"), ("ink", "bad-wash"), ("bad", "bad-wash")];
         tinted_pairs.into_iter().for_each(|(text, tint)| assert_contrast(4.5, text, tint));
         assert_contrast(4.5, "soft", "accent-wash");
         assert_contrast(4.5, "accent-ink", "accent");
         if name == "projector" {
-            GROUNDS.into_iter().for_each(|background| assert_contrast(7.0, "soft", background));
+            BACKGROUNDS.into_iter().for_each(|background| assert_contrast(7.0, "soft", background));
             assert_contrast(3.0, "line", "panel");
         }
     }

@@ -9,7 +9,7 @@ mod situations;
 use fields::Field;
 use outcome::outcome;
 use serde_json::Value;
-use situations::{Book, set};
+use situations::{Catalog, set};
 use std::num::NonZero;
 use std::thread;
 use switchyard::scenario::RunConfig;
@@ -79,7 +79,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
 }
 
 /// Returns a message for each context in which `field` fails the test.
-/*>>failures*/ fn breaches(catalog: &Book, field: &Field) -> Vec<String> {
+fn failures(catalog: &Catalog, field: &Field) -> Vec<String> {
     let values = catalog.values(field);
     let mut findings = Vec::new();
     for context in catalog.contexts(field) {
@@ -99,7 +99,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
 #[test]
 fn each_field_changes_a_run_or_gets_a_note() {
     switchyard_script::install();
-    let catalog = Book::read();
+    let catalog = Catalog::read();
     let prefix = std::env::var("EFFECT").unwrap_or_default();
     let mut fields = fields::all();
     catalog.check_paths(&fields);
@@ -108,8 +108,9 @@ fn each_field_changes_a_run_or_gets_a_note() {
     let catalog = &catalog;
     let fields = &fields;
     let mut messages: Vec<_> = thread::scope(|scope| {
-        let check_shard = |first| fields.iter().skip(first).step_by(threads).flat_map(|field| breaches(catalog, field));
-        let handles: Vec<_> = (0..threads).map(|first| scope.spawn(move || check_shard(first).collect::<Vec<_>>())).collect();
+        let check_shard = |first| fields.iter().skip(first).step_by(threads).flat_map(|field| failures(catalog, field));
+        let handles: Vec<_> =
+            (0..threads).map(|first| scope.spawn(move || check_shard(first).collect::<Vec<_>>())).collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("no run panics")).collect()
     });
     messages.sort();

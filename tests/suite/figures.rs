@@ -34,7 +34,7 @@ fn figure(key: &str, millis: u64, request: &Request) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
-        let has_picture = Picture::of(&builtin::scenario(key).expect("it is built in")).is_some();
+        let has_picture = Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
         Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(move |kind| {
             let request = Request { kind, colour_scheme: *colour_scheme, lang: *lang, ..Request::default() };
             (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
@@ -132,7 +132,7 @@ fn try_picture(scenario: Scenario) {
         "remove_node: NODE",
         "crash: leader",
     ];
-    let Some(picture) = Picture::of(&scenario) else { return };
+    let Some(picture) = Picture::for_scenario(&scenario) else { return };
     let check_render = |player: &mut Player| {
         let frame = player.frame();
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {

@@ -5,7 +5,7 @@
 mod mutations;
 mod markup;
 
-use mutations::{changed, pack, unpack, within};
+use mutations::{mutated_json, mutated_text, pack, unpack};
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -23,9 +23,9 @@ use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
 /// The time up to which a run is simulated. The scenario matters most at the start.
-/*>>RUN_LIMIT*/ const FOLLOWED: Time = Time(50_000);
+const RUN_LIMIT: Time = Time(50_000);
 /// The limit on the length of an error message, in characters.
-/*>>MAX_ERROR_CHARS*/ const SENTENCE: usize = 1_000;
+const MAX_ERROR_CHARS: usize = 1_000;
 
 /// The result of one test case.
 enum Outcome {
@@ -34,7 +34,7 @@ enum Outcome {
 }
 
 /// Runs `cases` generated cases under `--all`, and otherwise half as many. Both outcomes must be common, or the test would prove nothing.
-/*>>run_cases*/ fn all<S: Strategy>(cases: u32, strategy: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
+fn run_cases<S: Strategy>(cases: u32, strategy: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
     let cases = switchyard_support::scope::cases(cases / 2, cases);
     let valid = Cell::new(0);
     let refused = Cell::new(0);
@@ -61,7 +61,7 @@ enum Outcome {
 fn refused(error: &str) -> Result<Outcome, TestCaseError> {
     let is_printable = error.chars().all(|ch| ch == '\n' || !ch.is_control());
     prop_assert!(!error.trim().is_empty(), "{:?}", error);
-    prop_assert!(error.chars().count() < SENTENCE, "{:?}", error);
+    prop_assert!(error.chars().count() < MAX_ERROR_CHARS, "{:?}", error);
     prop_assert!(is_printable, "{:?}", error);
     Ok(Outcome::Refused)
 }
@@ -90,7 +90,7 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
         link::encode(&leader, &[], Time(7), Some(9)),
         link::encode(&custom, &[crash(5_000)], Time(20_000), None),
         link::encode(&Scenario { seed: 99, ..leader }, &[crash(1)], Time(20_000), None),
-        link::RunLink::of(&branched).encode(),
+        link::RunLink::from_session(&branched).encode(),
         race.encode(),
     ]
 });
@@ -101,16 +101,16 @@ fn fragment() -> impl Strategy<Value = String> {
     prop_oneof![
         1 => any::<String>(),
         1 => "#?v[0-3]\\.[0-9]{1,4}\\.[-_A-Za-z0-9]{0,60}",
-        2 => changed(LINKS.clone()),
-        4 => within(contents.clone()).prop_map(|content| pack("v2", &content.to_string())),
-        1 => within(contents.clone()).prop_map(|content| pack("v1", &content.to_string())),
-        1 => changed(contents.iter().map(ToString::to_string).collect()).prop_map(|text| pack("v2", &text)),
+        2 => mutated_text(LINKS.clone()),
+        4 => mutated_json(contents.clone()).prop_map(|content| pack("v2", &content.to_string())),
+        1 => mutated_json(contents.clone()).prop_map(|content| pack("v1", &content.to_string())),
+        1 => mutated_text(contents.iter().map(ToString::to_string).collect()).prop_map(|text| pack("v2", &text)),
     ]
 }
 
 #[test]
 fn a_fragment_gives_a_clear_error_or_a_valid_state() {
-    all(CASES, &fragment(), |fragment| {
+    run_cases(CASES, &fragment(), |fragment| {
         let link = match link::decode(&fragment) {
             Ok(link) => link,
             Err(error) => return refused(&error.to_string()),
@@ -118,9 +118,9 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
         prop_assert_eq!(link.scenario.check(), Ok(()));
         let round_trip = link::decode(&link.encode());
         prop_assert_eq!(round_trip.as_ref(), Ok(&link));
-        match (Link { at: link.at.min(FOLLOWED), ..link }).open() {
+        match (Link { at: link.at.min(RUN_LIMIT), ..link }).open() {
             Ok((session, _)) => {
-                prop_assert!(session.now() <= FOLLOWED);
+                prop_assert!(session.now() <= RUN_LIMIT);
                 prop_assert!(!session.branches().is_empty());
                 Ok(Outcome::Valid)
             }
@@ -147,12 +147,12 @@ fn attributes() -> Vec<(&'static str, Vec<String>)> {
 }
 
 /// Generates a subset of the attributes, with a mix of valid, mutated and arbitrary values.
-/*>>random_attributes*/ fn attributes_sent() -> impl Strategy<Value = Vec<(&'static str, String)>> {
+fn random_attributes() -> impl Strategy<Value = Vec<(&'static str, String)>> {
     let attribute = |(key, valid): (&'static str, Vec<String>)| {
         prop_oneof![
             5 => Just(None),
             2 => select(valid.clone()).prop_map(Some),
-            1 => changed(valid).prop_map(Some),
+            1 => mutated_text(valid).prop_map(Some),
             1 => any::<String>().prop_map(Some),
         ]
         .prop_map(move |value| value.map(|value| (key, value)))
@@ -162,7 +162,7 @@ fn attributes() -> Vec<(&'static str, Vec<String>)> {
 
 #[test]
 fn attributes_give_a_clear_error_or_a_valid_state() {
-    all(CASES, &attributes_sent(), |pairs| {
+    run_cases(CASES, &random_attributes(), |pairs| {
         let value = |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
         let options = match EmbedOptions::read(value) {
             Ok(options) => options,
@@ -170,7 +170,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
         };
         prop_assert!(options.embed.stage || options.embed.panel.is_some());
         prop_assert!((44..2_000).contains(&options.embed.height(600.0, None)));
-        match (EmbedOptions { at: options.at.map(|at| at.min(FOLLOWED)), ..options.clone() }).open() {
+        match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() }).open() {
             Ok((player, ui)) => {
                 prop_assert!(options.autoplay || !player.playing());
                 prop_assert_eq!(ui.embed, Some(options.embed));
@@ -183,7 +183,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
 }
 
 /// Returns valid simulation inputs of every kind, as YAML.
-/*>>valid_inputs*/ fn orders() -> Vec<String> {
+fn valid_inputs() -> Vec<String> {
     [
         "crash: n1",
         "restart: w1",
@@ -226,18 +226,18 @@ fn message() -> impl Strategy<Value = (String, String)> {
     let verb = |text: &'static str| Just(text.to_owned());
     prop_oneof![
         1 => (any::<String>(), any::<String>()),
-        2 => (verb("act"), select(orders())),
-        6 => (verb("act"), changed(orders())),
+        2 => (verb("act"), select(valid_inputs())),
+        6 => (verb("act"), mutated_text(valid_inputs())),
         1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
-        2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", changed(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (verb("vary"), changed(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
-        1 => (changed(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
+        2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", mutated_text(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
+        1 => (verb("vary"), mutated_text(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
+        1 => (mutated_text(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
 
 #[test]
 fn inputs_are_valid_before_mutation() {
-    for text in orders() {
+    for text in valid_inputs() {
         assert!(
             matches!(host_messages::parse_command("act", &text), Ok(HostCommand::Act(_))),
             "{text}: {:?}",
@@ -247,7 +247,7 @@ fn inputs_are_valid_before_mutation() {
 }
 
 /// Executes `messages` in order, as the page does, and returns the outcome of the last one.
-/*>>execute_messages*/ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
+fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
     let mut player = Player::from_session(session());
     let mut outcome = Outcome::Valid;
     for (verb, argument) in messages {
@@ -288,14 +288,14 @@ fn inputs_are_valid_before_mutation() {
 
 #[test]
 fn messages_give_a_clear_error_or_a_valid_state() {
-    all(CASES.div_ceil(3), &vec(message(), 3), obeyed);
+    run_cases(CASES.div_ceil(3), &vec(message(), 3), execute_messages);
 }
 
 #[test]
 fn figure_of_an_untrusted_scenario_is_well_formed_and_has_no_script() {
     let fields = select(vec!["title", "summary", "note", "class", "node", "region"]);
-    all(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| match markup::figures(&texts) {
-        Ok(figures) => figures.iter().try_for_each(|figure| markup::is_plain(figure)).map(|()| Outcome::Valid),
+    run_cases(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| match markup::figures(&texts) {
+        Ok(figures) => figures.iter().try_for_each(|figure| markup::check_inert(figure)).map(|()| Outcome::Valid),
         Err(error) => refused(&error),
     });
 }

@@ -14,12 +14,12 @@ type Sources = BTreeMap<Module, String>;
 #[test]
 fn page_modules_are_layered() {
     let layers = ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
-    assert_eq!(faults(&read("../web/src"), &layers), [""; 0]);
+    assert_eq!(layering_violations(&read("../web/src"), &layers), [""; 0]);
 }
 
 #[test]
 fn picture_modules_are_layered() {
-    assert_eq!(faults(&read("../web/picture/src"), &["layout"]), [""; 0]);
+    assert_eq!(layering_violations(&read("../web/picture/src"), &["layout"]), [""; 0]);
 }
 
 #[test]
@@ -34,10 +34,13 @@ fn every_kind_of_cycle_is_detected() {
             (name, code),
         ];
         let module = |name: &str| name.split_terminator('/').map(str::to_owned).collect();
-        faults(&files.map(|(name, code)| (module(name), code.to_owned())).into(), &["low"])
+        layering_violations(&files.map(|(name, code)| (module(name), code.to_owned())).into(), &["low"])
     };
     assert_eq!(violations_with("low/b", "// crate::high\n#[cfg(test)]\nmod tests { use crate::high; }"), [""; 0]);
-    assert_eq!(violations_with("low/b", "use crate::{low::{self as own}, high::H};")[0], "low::b uses high, which is above it");
+    assert_eq!(
+        violations_with("low/b", "use crate::{low::{self as own}, high::H};")[0],
+        "low::b uses high, which is above it"
+    );
     assert_eq!(violations_with("low/b", "fn f() { html! { <super::a::A /> } }"), ["a cycle in low: a, b"]);
     assert_eq!(violations_with("low/b", "use crate::low::A;"), ["a cycle in low: a, b"]);
     assert_eq!(violations_with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
@@ -63,7 +66,7 @@ fn read(folder: &str) -> Sources {
 }
 
 /// Returns the layering violations: first the imports from a higher layer, then the cycles.
-/*>>layering_violations*/ fn faults(sources: &Sources, layers: &[&str]) -> Vec<String> {
+fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     let root = tokens(&sources[&Vec::new()]);
     let rank = |name: &str| root.windows(2).position(|pair| pair == ["mod", name]);
     let mut violations = Vec::new();
@@ -83,8 +86,9 @@ fn read(folder: &str) -> Sources {
     }
     for (folder, mut edges) in folders {
         // An edge without a predecessor or without a successor is not part of a cycle.
-        while let Some(&dead_end) =
-            edges.iter().find(|(from, to)| edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to))
+        while let Some(&dead_end) = edges
+            .iter()
+            .find(|(from, to)| edges.iter().all(|edge| edge.1 != *from) || edges.iter().all(|edge| edge.0 != *to))
         {
             edges.remove(&dead_end);
         }
@@ -130,7 +134,7 @@ fn paths(code: &str) -> Vec<Vec<&str>> {
             ["::", "{"] => braces.push(std::mem::take(&mut path)),
             ["::", _] => {}
             ["}", _] => drop(braces.pop()),
-            [word, next] if word.starts_with(is_letter) => {
+            [word, next] if word.starts_with(is_identifier_char) => {
                 if path.is_empty() {
                     path = braces.last().cloned().unwrap_or_default();
                 }
@@ -153,7 +157,7 @@ fn tokens(code: &str) -> Vec<&str> {
         while let Some(first) =
             rest.chars().next().filter(|_| !rest.starts_with("// ") && !line.trim().starts_with("//"))
         {
-            let word_len = rest.find(|ch| !is_letter(ch)).unwrap_or(rest.len());
+            let word_len = rest.find(|ch| !is_identifier_char(ch)).unwrap_or(rest.len());
             let (token, after) = rest.split_at(if rest.starts_with("::") { 2 } else { word_len.max(first.len_utf8()) });
             tokens.push(token);
             rest = after.trim_start();
@@ -162,6 +166,6 @@ fn tokens(code: &str) -> Vec<&str> {
     tokens
 }
 
-/*>>is_identifier_char*/ fn is_letter(ch: char) -> bool {
+fn is_identifier_char(ch: char) -> bool {
     ch.is_alphanumeric() || ch == '_'
 }

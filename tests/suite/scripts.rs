@@ -45,7 +45,10 @@ fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> 
             let script_events = events(&scripted);
             let builtin_events = events(&builtin);
             if script_events != builtin_events {
-                differing.push(format!("{key} on {name}: {:?}", script_events.iter().zip(&builtin_events).find(|(a, b)| a != b)));
+                differing.push(format!(
+                    "{key} on {name}: {:?}",
+                    script_events.iter().zip(&builtin_events).find(|(a, b)| a != b)
+                ));
             }
         }
     }
@@ -73,5 +76,7 @@ fn scripted_least_connections_picks_the_same_nodes() {
 
 #[test]
 fn scripted_best_fit_places_on_the_same_nodes() {
-    assert!(compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding == Binding::Late) > 5);
+    assert!(
+        compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding == Binding::Late) > 5
+    );
 }

@@ -13,9 +13,14 @@ const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 fn every_seed_keeps_the_invariants_and_finishes_its_tasks() {
     for trial in Trial::all() {
         let report = trial.run_all(0..cases(500, 2_000), || {});
-        let shown = &report.bad[..report.bad.len().min(20)];
-        assert!(shown.is_empty(), "{}: {} seeds: {shown:#?}", trial.protocol, report.bad.len());
-        assert!(report.never().is_empty(), "{}: the runs were too easy for {:?}", trial.protocol, report.never());
+        let shown = &report.failures[..report.failures.len().min(20)];
+        assert!(shown.is_empty(), "{}: {} seeds: {shown:#?}", trial.protocol, report.failures.len());
+        assert!(
+            report.missed_goals().is_empty(),
+            "{}: the runs were too easy for {:?}",
+            trial.protocol,
+            report.missed_goals()
+        );
     }
 }
 
@@ -50,29 +55,34 @@ fn the_gateway_returns_to_a_slow_leader() {
 #[test]
 fn resilience_features_end_every_task_once_and_every_request_in_time() {
     let report = resilience::run_all(0..cases(500, 2_000), || {});
-    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), &report.bad[..report.bad.len().min(20)]);
-    assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
+    assert!(
+        report.failures.is_empty(),
+        "{} seeds: {:#?}",
+        report.failures.len(),
+        &report.failures[..report.failures.len().min(20)]
+    );
+    assert!(report.missed_goals().is_empty(), "the runs were too easy for {:?}", report.missed_goals());
 }
 
 #[test]
 fn random_feature_combinations_end_every_task_after_the_last_fault() {
     let report = progress::run_all(0..300, || {});
-    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
-    assert!(report.never().is_empty(), "no seed had {:?}", report.never());
+    assert!(report.failures.is_empty(), "{} seeds: {:#?}", report.failures.len(), report.failures);
+    assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
 #[test]
 fn random_feature_combinations_have_consistent_metrics() {
     let report = laws::run_all(0..300, || {});
-    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
-    assert!(report.never().is_empty(), "no seed had {:?}", report.never());
+    assert!(report.failures.is_empty(), "{} seeds: {:#?}", report.failures.len(), report.failures);
+    assert!(report.missed_goals().is_empty(), "no seed had {:?}", report.missed_goals());
 }
 
 /// Regression seeds, in order: requests refused by a terminating container across a healed partition; a failure in flight to the client of a dead service; lottery scheduling in a replica whose first request follows a change of load balancer; a replica and a plain worker whose tasks end at the same time.
 #[test]
 fn regression_seeds_have_consistent_metrics() {
     for seed in [974, 3_005, 19_469, 759] {
-        assert_eq!(laws::run_all(seed..seed + 1, || {}).bad, [""; 0]);
+        assert_eq!(laws::run_all(seed..seed + 1, || {}).failures, [""; 0]);
     }
 }
 
@@ -80,7 +90,7 @@ fn regression_seeds_have_consistent_metrics() {
 #[test]
 fn regression_seeds_finish() {
     for seed in [7_238, 692, 15_904, 15_159] {
-        assert_eq!(progress::run_all(seed..seed + 1, || {}).bad, [""; 0]);
+        assert_eq!(progress::run_all(seed..seed + 1, || {}).failures, [""; 0]);
     }
 }
 
@@ -88,7 +98,7 @@ fn regression_seeds_finish() {
 #[test]
 fn each_of_two_attempts_on_one_worker_ends() {
     let (done, report) = std::sync::mpsc::channel();
-    std::thread::spawn(move || done.send(resilience::run_all(2_968..2_969, || {}).bad));
+    std::thread::spawn(move || done.send(resilience::run_all(2_968..2_969, || {}).failures));
     assert_eq!(report.recv_timeout(std::time::Duration::from_secs(60)), Ok(Vec::new()));
 }
 
@@ -96,7 +106,7 @@ fn each_of_two_attempts_on_one_worker_ends() {
 fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
     let violates_invariant = |trial: &Trial| trial.mistake.is_some_and(|(_, invariants)| !invariants.is_empty());
     for trial in Trial::all().flat_map(Trial::mistakes).filter(violates_invariant).step_by(cases(5, 1)) {
-        assert!(trial.hunt(0..10_000).is_some(), "{trial:?}");
+        assert!(trial.find_violating_seed(0..10_000).is_some(), "{trial:?}");
     }
 }
 
@@ -104,7 +114,7 @@ fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
 #[test]
 fn messages_that_overtake_each_other_do_not_multiply() {
     for seed in [14_913, 16_315, 55_664] {
-        assert!(RAFT.run(seed, |_| {}).is_good(), "seed {seed}");
+        assert!(RAFT.run(seed, |_| {}).passed(), "seed {seed}");
     }
 }
 
@@ -114,7 +124,7 @@ fn disabling_fencing_violates_an_invariant() {
     for trial in Trial::all() {
         // Zab violates no invariant in the first 100 seeds.
         let seeds = if trial.protocol == RAFT.protocol { 100 } else { 200 };
-        let violation = (0..seeds).find_map(|seed| trial.run(seed, World::unfence).broken);
+        let violation = (0..seeds).find_map(|seed| trial.run(seed, World::disable_fencing).violation);
         assert!(matches!(violation, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {violation:?}");
     }
 }

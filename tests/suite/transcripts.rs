@@ -12,25 +12,25 @@ use switchyard::trace::{Candidate, Event, Sink};
 use switchyard::world::World;
 
 /// The maximum number of events in a transcript, which keeps it readable.
-/*>>MAX_EVENTS*/ const LINES: usize = 1_500;
+const MAX_EVENTS: usize = 1_500;
 
 #[derive(Default)]
 struct Transcript {
-text: String,
-events: usize,
+    text: String,
+    events: usize,
 }
 
 impl Sink for Transcript {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.events += 1;
         let Event { seq, at, site, cause, kind } = &event;
-        let site = flat(&serde_json::to_value(site).expect("plain data"));
+        let site = format_compact(&serde_json::to_value(site).expect("plain data"));
         let _ = write!(self.text, "{seq} {}.{:06} {site}", at.0 / 1_000_000, at.0 % 1_000_000);
         let kind = serde_json::to_value(kind).expect("plain data");
         let _ = write!(self.text, " {}", kind["event"].as_str().unwrap_or("?"));
-        tell(&mut self.text, "", &kind);
+        append_fields(&mut self.text, "", &kind);
         for candidate in candidates {
-            let _ = write!(self.text, " [{}]", flat(&serde_json::to_value(candidate).expect("plain data")));
+            let _ = write!(self.text, " [{}]", format_compact(&serde_json::to_value(candidate).expect("plain data")));
         }
         if let Some(cause) = cause {
             let _ = write!(self.text, " <- {cause}");
@@ -40,30 +40,30 @@ impl Sink for Transcript {
 }
 
 /// Appends the fields of a JSON object, except its `event` tag, as `name=value`. Nested names are joined by dots.
-/*>>append_fields*/ fn tell(line: &mut String, prefix: &str, value: &Value) {
+fn append_fields(line: &mut String, prefix: &str, value: &Value) {
     let Value::Object(fields) = value else { return };
     for (name, value) in fields.iter().filter(|(name, value)| *name != "event" && !value.is_null()) {
         match value {
             Value::Object(_) if value.get("why").is_some_and(Value::is_string) => {
                 let _ = write!(line, " {}", value["why"].as_str().unwrap_or_default());
-                tell(line, "", value);
+                append_fields(line, "", value);
             }
-            Value::Object(_) => tell(line, &format!("{prefix}{name}."), value),
+            Value::Object(_) => append_fields(line, &format!("{prefix}{name}."), value),
             Value::String(_) if name == "why" => {}
             other => {
-                let _ = write!(line, " {prefix}{name}={}", flat(other));
+                let _ = write!(line, " {prefix}{name}={}", format_compact(other));
             }
         }
     }
 }
 
 /// Formats a JSON value compactly, without quotes.
-/*>>format_compact*/ fn flat(value: &Value) -> String {
+fn format_compact(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => format!("({})", items.iter().map(flat).collect::<Vec<_>>().join(" ")),
+        Value::Array(items) => format!("({})", items.iter().map(format_compact).collect::<Vec<_>>().join(" ")),
         Value::Object(fields) => {
-            fields.iter().map(|(name, value)| format!("{name}:{}", flat(value))).collect::<Vec<_>>().join(" ")
+            fields.iter().map(|(name, value)| format!("{name}:{}", format_compact(value))).collect::<Vec<_>>().join(" ")
         }
         other => other.to_string(),
     }
@@ -73,7 +73,8 @@ fn files() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("transcripts");
     let entries = fs::read_dir(folder).expect("the folder of transcripts is there");
     let paths = entries.map(|entry| entry.expect("it can be listed").path());
-    let mut files: Vec<_> = paths.filter(|path| path.extension().is_some_and(|extension| extension == "yaml")).collect();
+    let mut files: Vec<_> =
+        paths.filter(|path| path.extension().is_some_and(|extension| extension == "yaml")).collect();
     files.sort();
     files
 }
@@ -90,7 +91,7 @@ fn transcripts_match_the_golden_files() {
         let mut world = World::new(&scenario).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut found = Transcript::default();
         world.run(Time::NEVER, &mut found);
-        assert!(found.events <= LINES, "{}: {} events are too many to read", path.display(), found.events);
+        assert!(found.events <= MAX_EVENTS, "{}: {} events are too many to read", path.display(), found.events);
         let golden = path.with_extension("trace");
         if bless {
             fs::write(&golden, &found.text).expect("it can be written");

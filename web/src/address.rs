@@ -9,7 +9,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
 /// Browser storage key for the student ID that the user typed.
-/*>>STUDENT_ID_KEY*/ const STUDENT: &str = "student";
+const STUDENT_ID_KEY: &str = "student";
 /// Maximum size of a solution that is read from the URL. The limit equals the longest script that the interpreter accepts.
 const MAX_SOLUTION_BYTES: usize = 20_000;
 
@@ -36,12 +36,12 @@ pub fn is_on_slide() -> bool {
 
 /// Returns the student ID for completion codes: the URL's `student` parameter, or the typed ID if that parameter is empty. Returns an empty string if there is no ID.
 pub fn student() -> String {
-    if asks_for_student() { browser::load(STUDENT) } else { parameter("student") }.unwrap_or_default()
+    if asks_for_student() { browser::load(STUDENT_ID_KEY) } else { parameter("student") }.unwrap_or_default()
 }
 
 /// Saves the ID that the student typed in browser storage.
 pub fn set_student(id: &str) {
-    browser::store(STUDENT, id);
+    browser::store(STUDENT_ID_KEY, id);
 }
 
 /// Returns the student's earlier solution of a code exercise, if this page is embedded and the host page has supplied one.
@@ -65,8 +65,9 @@ pub fn scenario() -> Option<String> {
 /// Returns the parameter `name` from the query string or, failing that, from the fragment.
 fn parameter(name: &str) -> Option<String> {
     let query_and_fragment = [location()?.search().ok()?, location()?.hash().ok()?];
-    let params =
-        query_and_fragment.iter().filter_map(|part| UrlSearchParams::new_with_str(part.trim_start_matches(['?', '#'])).ok());
+    let params = query_and_fragment
+        .iter()
+        .filter_map(|part| UrlSearchParams::new_with_str(part.trim_start_matches(['?', '#'])).ok());
     params.into_iter().find_map(|params| params.get(name))
 }
 
@@ -92,19 +93,20 @@ pub fn playground(fragment: &str) -> String {
 }
 
 /// Returns the playground URL that opens the exercise `link`. The exercise goes in the query string so that it survives a reload, because the run overwrites the fragment. Only a link longer than servers commonly accept goes in the fragment.
-/*>>exercise_url*/ pub fn of_exercise(link: &str) -> String {
+pub fn exercise_url(link: &str) -> String {
     const QUERY_MAX: usize = 7_000;
     format!("{}play/{}exercise={link}", site(), if link.len() > QUERY_MAX { '#' } else { '?' })
 }
 
 /// Returns the URL of the teachers' guide to embedding, if the embed page was opened directly: outside a frame, without parameters and not from a saved file.
-/*>>embed_guide_url*/ pub fn guide(lang: Lang) -> Option<String> {
+pub fn embed_guide_url(lang: Lang) -> Option<String> {
     let window = browser::window()?;
     let parent = window.parent().ok()??;
     let query_and_fragment = [location()?.search().ok()?, location()?.hash().ok()?].concat();
     let folder = lang.code();
-    let is_opened_directly =
-        Object::is(&parent, &window) && query_and_fragment.is_empty() && browser::root()?.get_attribute("data-site").is_none();
+    let is_opened_directly = Object::is(&parent, &window)
+        && query_and_fragment.is_empty()
+        && browser::root()?.get_attribute("data-site").is_none();
     is_opened_directly.then(|| format!("{}embed/guide/{folder}/index.html", site()))
 }
 

@@ -89,7 +89,7 @@ pub enum Msg {
     /// A command from a component.
     Command(Box<Command>),
     /// An action triggered by a keyboard shortcut.
-    /*>>Shortcut*/ Do(&'static Action),
+    Shortcut(&'static Action),
     /// An animation frame, at this time in milliseconds.
     Tick(f64),
     /// The stage (the animated drawing of the system) was resized.
@@ -140,7 +140,7 @@ struct DrawnStages {
 /// The state that determines the stage's layout. The stage is measured again whenever this state changes.
 #[derive(PartialEq)]
 struct StageGeometry {
-    /*>>run_id*/ run: u32,
+    run_id: u32,
     workers: usize,
     classes: usize,
     pane: Pane,
@@ -166,18 +166,18 @@ pub struct App {
     lane_painters: Vec<Painter>,
     picture_painter: PicturePainter,
     /// Earliest time at which the picture may be redrawn, in milliseconds.
-    /*>>next_picture_ms*/ picture_ms: f64,
+    next_picture_ms: f64,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
     drawn: DrawnStages,
     _listeners: Vec<EventListener>,
     /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
-    /*>>last_frame_us*/ last_us: Option<u64>,
+    last_frame_us: Option<u64>,
     panels_ms: f64,
     /// Time at which the latest rendering of the panels began, in milliseconds.
-    /*>>render_start_ms*/ drawing_ms: f64,
+    render_start_ms: f64,
     /// Pause between two renderings of the panels, in milliseconds.
-    /*>>panel_pause_ms*/ resting_ms: f64,
+    panel_pause_ms: f64,
     /// Positions of the worker tiles on the stage, used when there are many workers.
     tiles: Tiles,
     /// The state for which the stage was last measured, or `None` if it must be measured again.
@@ -212,8 +212,8 @@ impl Component for App {
     fn create(cx: &Context<Self>) -> Self {
         let lang = browser::load("lang").unwrap_or_else(browser::preferred_language);
         pseudo::init(&lang);
-        let theme = Theme::of_key(&browser::load("theme").unwrap_or_default());
-        let mut ui = Ui { lang: Lang::of_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
+        let theme = Theme::from_key(&browser::load("theme").unwrap_or_default());
+        let mut ui = Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
         let (mut player, embedding) =
             embedding::initial_player(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
@@ -235,15 +235,15 @@ impl Component for App {
             branch_painter: Painter::new(StageSide::Compared),
             lane_painters: Vec::new(),
             picture_painter: PicturePainter::default(),
-            picture_ms: 0.0,
+            next_picture_ms: 0.0,
             animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
             resize_watcher: None,
             drawn: DrawnStages { stages: Stages::None, is_presented: false, has_editor: false },
             _listeners: listeners(cx, embedded),
-            last_us: None,
+            last_frame_us: None,
             panels_ms: 0.0,
-            drawing_ms: 0.0,
-            resting_ms: ticking::PANELS_EVERY_MS,
+            render_start_ms: 0.0,
+            panel_pause_ms: ticking::PANEL_INTERVAL_MIN_MS,
             tiles: Tiles::new(cx.link().callback(|()| Msg::WorkersMoved)),
             geometry: None,
             should_resume: false,
@@ -307,8 +307,8 @@ impl Component for App {
                         .is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
                 self.on_command(cx, *command);
             }
-            Msg::Do(action) => {
-                let action_context = ActionContext::of(&self.frame, &self.ui);
+            Msg::Shortcut(action) => {
+                let action_context = ActionContext::new(&self.frame, &self.ui);
                 match action_context.command(action) {
                     Ok(command) => self.on_command(cx, command),
                     Err(reason) => self.show_note(cx, reason),
@@ -328,7 +328,7 @@ impl Component for App {
             Msg::FromSearch(message) => self.on_search_message(message),
             Msg::FromWorker(message) => self.on_worker_message(message),
         }
-        self.drawing_ms = browser::now_ms();
+        self.render_start_ms = browser::now_ms();
         let branch = self.frame.branch;
         self.player.set_easing(
             self.ui.has_auto_slowdown(),
@@ -341,7 +341,7 @@ impl Component for App {
             // The selected sequence number may refer to a different event on the new branch.
             self.ui_mut().forget_event();
         }
-        self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
+        self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
         self.request_frame();
         true
     }
@@ -391,7 +391,7 @@ impl Component for App {
         let shows_details = self.ui.shows_details() && !self.ui.shows_protocols(&self.frame);
         // An embedded player keeps its dimensions regardless of the selection.
         let dense = shows_details && embed.is_none() || active_exercise.is_some();
-        let mode = Mode::of(&self.frame, &self.ui);
+        let mode = Mode::current(&self.frame, &self.ui);
         let content = match mode {
             Mode::Cluster(dump) => html! { <>{ cluster(&scene, dump) }</> },
             Mode::Jobs(table) => html! { <>{ jobs(&scene, table) }</> },
@@ -459,7 +459,7 @@ impl Component for App {
         // The stage element is removed during a race, and is recreated afterwards or when a second stage is added, so the resize watcher must be reattached.
         let is_presented = self.ui.presentation.is_some();
         let single_stage = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
-        let stages = match Mode::of(&self.frame, &self.ui) {
+        let stages = match Mode::current(&self.frame, &self.ui) {
             _ if is_presented && self.frame.protocol_frames.is_empty() => single_stage,
             _ if is_presented => Stages::Protocols,
             Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) | Mode::Builder(_) => Stages::None,
@@ -497,7 +497,7 @@ impl App {
     /// Takes a new frame from the player, and updates what depends on it: the knob comparison, the builder, the exercise grade and the events for the host page.
     fn refresh_frame(&mut self) {
         self.frame = self.player.frame();
-        if Mode::of(&self.frame, &self.ui).shows_run() {
+        if Mode::current(&self.frame, &self.ui).shows_run() {
             self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
         }
         self.follow_run_in_builder();
@@ -510,7 +510,7 @@ impl App {
         let Some(document) = browser::document() else { return };
         let view = &self.frame.view;
         let geometry = Some(StageGeometry {
-            run: self.frame.run_id,
+            run_id: self.frame.run_id,
             workers: view.workers.len(),
             classes: view.classes.len(),
             pane: self.ui.pane,
@@ -534,7 +534,7 @@ impl App {
         }
         let session = self.frame.session();
         self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
-        if let Some(world) = session.beside_world() {
+        if let Some(world) = session.compared_world() {
             self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
         }
     }
@@ -563,7 +563,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
             if let Some(action) = keyboard::action_for(event).filter(|action| allows_shortcut(action)) {
                 event.prevent_default();
-                link.send_message(Msg::Do(action));
+                link.send_message(Msg::Shortcut(action));
             }
         },
     );

@@ -27,10 +27,12 @@ pub fn set_fullscreen(enable: bool) {
         if enable { root().map(JsValue::from) } else { document().filter(|_| is_fullscreen()).map(JsValue::from) };
     let name = if enable { "requestFullscreen" } else { "exitFullscreen" };
     let Some(receiver) = receiver else { return };
-    let method = Reflect::get(&receiver, &name.into()).ok().and_then(|function| function.dyn_into::<js_sys::Function>().ok());
+    let method =
+        Reflect::get(&receiver, &name.into()).ok().and_then(|function| function.dyn_into::<js_sys::Function>().ok());
     // Await the returned promise, so that a refusal is not reported as an unhandled rejection.
-    let promise =
-        method.and_then(|function| function.call0(&receiver).ok()).and_then(|promise| promise.dyn_into::<js_sys::Promise>().ok());
+    let promise = method
+        .and_then(|function| function.call0(&receiver).ok())
+        .and_then(|promise| promise.dyn_into::<js_sys::Promise>().ok());
     if let Some(promise) = promise {
         spawn_local(async move {
             let _ = JsFuture::from(promise).await;
@@ -159,7 +161,8 @@ pub fn has_drawer() -> bool {
 pub async fn fetch_text(address: &str) -> Result<String, String> {
     let describe_error = |error: JsValue| format!("{address}: {}", js_sys::Error::from(error).message());
     let window = window().ok_or("there is no window")?;
-    let response = JsFuture::from(window.fetch_with_str(address)).await.map_err(describe_error)?.unchecked_into::<Response>();
+    let response =
+        JsFuture::from(window.fetch_with_str(address)).await.map_err(describe_error)?.unchecked_into::<Response>();
     if !response.ok() {
         return Err(format!("{address}: {}", response.status()));
     }
@@ -197,5 +200,5 @@ pub fn preferred_language() -> String {
 
 /// Calls `on_resize` whenever the element with `id` changes size.
 pub fn watch_size(id: &str, on_resize: yew::Callback<()>) -> Option<ResizeWatcher> {
-    ResizeWatcher::of(&document()?.get_element_by_id(id)?, move || on_resize.emit(()))
+    ResizeWatcher::new(&document()?.get_element_by_id(id)?, move || on_resize.emit(()))
 }

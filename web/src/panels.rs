@@ -69,7 +69,7 @@ switchyard_picture::panels!(bodies);
 
 /// Returns the tab that is pinned next to the selected one, if it is available in this run.
 fn pinned_tab(scene: &Scene) -> Option<Tab> {
-    scene.ui.layout.pinned_beside(scene.ui.tab).filter(|tab| available_tabs(scene).contains(tab))
+    scene.ui.layout.visible_pinned_tab(scene.ui.tab).filter(|tab| available_tabs(scene).contains(tab))
 }
 
 /// Renders the pin controls. Pinning moves the selected panel to the right and selects the first other available tab.

@@ -62,7 +62,7 @@ pub fn show(info: &PanicHookInfo<'_>) {
 }
 
 fn build(document: &Document, report: &str) -> Result<(), JsValue> {
-    let lang = Lang::of_tag(&browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
+    let lang = Lang::from_tag(&browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
     let create_element = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
         let element = document.create_element(tag)?;
         element.set_class_name(class);

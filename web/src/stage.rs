@@ -77,7 +77,7 @@ pub fn scene_view(scene: &Scene) -> Html {
     let has_services = !view.services.is_empty();
     let tab_stop = roving_focus::tab_stop(&scene.ui, workers.clone().map(|worker| Selected::Worker(worker.id)), None);
     html! {
-        <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
+        <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(edge_width(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.translate(Text::Arrivals) }</h2>
@@ -101,9 +101,9 @@ pub fn scene_view(scene: &Scene) -> Html {
                     if uses_tile_map {
                         <tile_map::TileMap ..scene.clone() />
                     } else {
-                        <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::keys} ~style={columns(workers.clone().count())}>
+                        <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::on_key_down} ~style={columns(workers.clone().count())}>
                             { for workers.map(|worker| html! {
-                                <WorkerCard key={worker.id.0} model={WorkerModel::of(worker, view, card_space, partition_label(Site::Worker(worker.id)))} lang={scene.ui.lang}
+                                <WorkerCard key={worker.id.0} model={WorkerModel::new(worker, view, card_space, partition_label(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
                                     chosen={scene.ui.selected == Selected::Worker(worker.id)} is_tab_stop={tab_stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
@@ -119,7 +119,7 @@ pub fn scene_view(scene: &Scene) -> Html {
 }
 
 /// Returns the stroke width of the edge between the control plane and the worker map. The width grows logarithmically with the worker messages of the last second.
-/*>>edge_width*/ fn weight(scene: &Scene) -> f64 {
+fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
     let recent = trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
@@ -178,7 +178,7 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     html! {
         <div class="central">
             <div class="slots">
-                { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
+                { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::new(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
                         data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />

@@ -93,11 +93,11 @@ impl StepMeter {
     #[inline]
     fn spend(&mut self, steps: u64) -> bool {
         self.steps = self.steps.saturating_add(steps);
-        self.has_left()
+        self.is_within_budget()
     }
 
     #[inline]
-    /*>>is_within_budget*/ fn has_left(&self) -> bool {
+    fn is_within_budget(&self) -> bool {
         self.steps <= self.budget
     }
 }

@@ -172,13 +172,16 @@ pub fn sum_of_terms(text: &str, default_unit: f64, parse_term: &dyn Fn(&str) -> 
     let mut last_unit = None;
     loop {
         let ends_unit = |before: &str| {
-            let is_exponent = before.strip_suffix(['e', 'E']).is_some_and(|mantissa| !mantissa.ends_with(char::is_alphabetic));
+            let is_exponent =
+                before.strip_suffix(['e', 'E']).is_some_and(|mantissa| !mantissa.ends_with(char::is_alphabetic));
             !is_exponent && before.trim_end().ends_with(char::is_alphabetic)
         };
         let mut digits = rest.match_indices(|ch: char| ch.is_ascii_digit()).map(|(index, _)| index);
         let (first, next) = rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
         match parse_term(first.trim_end())? {
-            (number, unit) if last_unit.is_none() && next.is_empty() => return Some(number * unit.unwrap_or(default_unit)),
+            (number, unit) if last_unit.is_none() && next.is_empty() => {
+                return Some(number * unit.unwrap_or(default_unit));
+            }
             (number, Some(unit)) if number >= 0.0 && last_unit.is_none_or(|last| unit < last) => {
                 rest = next;
                 sum += number * unit;

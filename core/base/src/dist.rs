@@ -323,7 +323,10 @@ mod tests {
                 Distribution::Uniform { low: one_second, high: Duration::ZERO },
                 "low is 1s and high is 0s: expected low to be at most high",
             ),
-            (Distribution::Lognormal { mean: one_second, sigma: f64::NAN }, "sigma is NaN: expected a number from 0 to 20"),
+            (
+                Distribution::Lognormal { mean: one_second, sigma: f64::NAN },
+                "sigma is NaN: expected a number from 0 to 20",
+            ),
             (Distribution::Lognormal { mean: one_second, sigma: -1.0 }, "sigma is -1: expected a number from 0 to 20"),
             (Distribution::Pareto { scale: one_second, shape: 0.0 }, "shape is 0: expected a number from 0.01 up"),
             (

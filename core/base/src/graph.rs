@@ -34,7 +34,7 @@ struct Table {
 }
 
 impl Table {
-    /*>>from_lists*/ fn of(lists: &[Vec<u32>]) -> Self {
+    fn from_lists(lists: &[Vec<u32>]) -> Self {
         let mut starts = vec![0];
         starts.extend(lists.iter().scan(0, |sum, list| {
             *sum += list.len() as u32;
@@ -96,7 +96,7 @@ impl Graph {
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(cycle[0] as usize, format!("tasks wait for each other: {}", names.join(" after ")));
         }
-        Ok(Self { predecessors: Table::of(&predecessors), successors: Table::of(&successors), order })
+        Ok(Self { predecessors: Table::from_lists(&predecessors), successors: Table::from_lists(&successors), order })
     }
 
     /// Returns the number of vertices.
@@ -128,7 +128,7 @@ impl Graph {
     ///
     /// # Panics
     /// Panics unless there is exactly one weight per vertex.
-    /*>>critical_path*/ pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
+    pub fn critical_path(&self, weights: &[u64]) -> Vec<u32> {
         assert_eq!(weights.len(), self.len(), "a weight for each");
         let mut sums = vec![0_u64; self.len()];
         let mut best_predecessor: Vec<Option<u32>> = vec![None; self.len()];
@@ -136,7 +136,8 @@ impl Graph {
         for vertex in &self.order {
             let index = *vertex as usize;
             best_predecessor[index] = self.before(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
-            sums[index] = weights[index].saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
+            sums[index] =
+                weights[index].saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
         }
         let mut current = (0..self.len() as u32).max_by(|a, b| heavier(a, b, &sums));
         let mut path = Vec::new();
@@ -146,6 +147,11 @@ impl Graph {
         }
         path.reverse();
         path
+    }
+
+    /// The older name of [`Self::critical_path`].
+    pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
+        self.critical_path(weights)
     }
 
     /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if it has none.
@@ -223,11 +229,11 @@ mod tests {
     #[test]
     fn critical_path_has_the_largest_total_weight() {
         let diamond = graph("d:b,c b:a c:a a").unwrap();
-        assert_eq!(diamond.heaviest(&[1, 3, 2, 1]), [3, 1, 0]);
-        assert_eq!(diamond.heaviest(&[1, 2, 3, 1]), [3, 2, 0]);
-        assert_eq!(diamond.heaviest(&[1, 2, 2, 1]), [3, 1, 0], "of two as heavy the lower number");
-        assert_eq!(graph("a b c:a").unwrap().heaviest(&[1, 9, 1]), [1], "one without predecessors");
-        assert_eq!(Graph::default().heaviest(&[]), [0_u32; 0]);
+        assert_eq!(diamond.critical_path(&[1, 3, 2, 1]), [3, 1, 0]);
+        assert_eq!(diamond.critical_path(&[1, 2, 3, 1]), [3, 2, 0]);
+        assert_eq!(diamond.critical_path(&[1, 2, 2, 1]), [3, 1, 0], "of two as heavy the lower number");
+        assert_eq!(graph("a b c:a").unwrap().critical_path(&[1, 9, 1]), [1], "one without predecessors");
+        assert_eq!(Graph::default().critical_path(&[]), [0_u32; 0]);
     }
 
     #[test]

@@ -61,7 +61,8 @@ pub struct Call<'a> {
     #[serde(skip)]
     pub state: State,
     /// The seed of `random`. Without one the call is pure: it can neither draw random numbers nor change the state.
-    /*>>random_seed*/ pub chance: Option<u64>,
+    #[serde(rename = "chance")]
+    pub random_seed: Option<u64>,
     /// Maximum number of operations that the call may execute.
     pub operations: u64,
 }

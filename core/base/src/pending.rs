@@ -109,7 +109,7 @@ pub struct EventQueue<T> {
     pushes: u64,
     /// The owner of each slot. Invariant: an entry with a slot is live if and only if its `order` is the owner's `queued_order`.
     owners: Vec<SlotOwner>,
-    /*>>free_slots*/ free: Vec<u32>,
+    free_slots: Vec<u32>,
     cancelled_count: usize,
 }
 
@@ -124,7 +124,7 @@ impl<T: Copy> Default for EventQueue<T> {
             len: 0,
             pushes: 0,
             owners: Vec::new(),
-            free: Vec::new(),
+            free_slots: Vec::new(),
             cancelled_count: 0,
         }
     }
@@ -174,7 +174,7 @@ impl<T: Copy> EventQueue<T> {
     /// Adds a cancellable item. At most 16 million of them may be pending at once.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
-        let slot = self.free.pop().unwrap_or_else(|| {
+        let slot = self.free_slots.pop().unwrap_or_else(|| {
             self.owners.push(SlotOwner::default());
             (self.owners.len() - 1) as u32
         });
@@ -286,7 +286,7 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     fn free_slot(&mut self, order: u64) {
         self.owners[slot_of(order)] = SlotOwner::default();
-        self.free.push(slot_of(order) as u32);
+        self.free_slots.push(slot_of(order) as u32);
     }
 
     /// Removes cancelled entries from the top of the heap, and requeues reset ones at their new times.

@@ -46,7 +46,7 @@ impl JsonSchema for policy::Value {
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let duration = generator.subschema_for::<Duration>().to_value();
-let scalar = json!({"type": ["number", "boolean"]});
+        let scalar = json!({"type": ["number", "boolean"]});
         json_schema!({
             "description": "Value of a policy parameter; for a choice, the index of the option.",
             "anyOf": [duration, scalar, {"type": "array", "items": duration}, {"type": "array", "items": {"type": "number"}}],

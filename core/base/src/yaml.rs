@@ -118,17 +118,17 @@ const KEYS_MAX: usize = 512;
 
 /// Parses `text`, which must contain exactly one document.
 pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, VALUES_MAX, Dialect::Own).document()
+    Builder::new(text, VALUES_MAX, Dialect::Native).document()
 }
 
 /// Parses like [`parse`], with a value limit that grows with the text. Each value takes at least 2 bytes, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX), Dialect::Own).document()
+    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES_MAX), Dialect::Native).document()
 }
 
 /// Parses JSON that this program generated, without a limit on the number of values.
-/*>>parse_trusted*/ pub fn parse_own(json: &str) -> Node<'_> {
-    Builder::new(json, u32::MAX, Dialect::Own).document().expect("JSON is YAML")
+pub fn parse_trusted(json: &str) -> Node<'_> {
+    Builder::new(json, u32::MAX, Dialect::Native).document().expect("JSON is YAML")
 }
 
 /// Parses every document of a text that another program wrote. Merge keys are applied, and tags are ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
@@ -176,7 +176,7 @@ fn parser(text: &str) -> Parser<'_, StrInput<'_>> {
 /// The origin of a text: this program's own formats, or another program's.
 #[derive(Clone, Copy, PartialEq)]
 enum Dialect {
-    /*>>Native*/ Own,
+    Native,
     Foreign,
 }
 
@@ -280,7 +280,7 @@ impl<'a> Builder<'a> {
             _ => return Err(ReadError::at(mark, "a value was expected")),
         };
         let value = match tag {
-            Some(tag) if self.dialect == Dialect::Own => {
+            Some(tag) if self.dialect == Dialect::Native => {
                 return Err(ReadError::at(
                     mark,
                     format!("tags such as {}{} are not used here", tag.handle(), tag.suffix()),

@@ -97,7 +97,7 @@ impl Detail {
         key
     }
 
-    /*>>from_key*/ fn of(value: &str) -> Option<Self> {
+    fn from_key(value: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|detail| value.starts_with('+') && detail.key() == value)
     }
 
@@ -109,8 +109,8 @@ impl Detail {
 impl Sentence {
     /// Returns the sentence's details in order, each with its values.
     pub fn details(&self) -> impl Iterator<Item = (Detail, &[String])> {
-        let parts = self.values.chunk_by(|_, next| Detail::of(next).is_none());
-        parts.filter_map(|part| Some((Detail::of(&part[0])?, &part[1..])))
+        let parts = self.values.chunk_by(|_, next| Detail::from_key(next).is_none());
+        parts.filter_map(|part| Some((Detail::from_key(&part[0])?, &part[1..])))
     }
 
     /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and `template` returns the translated template of each detail.

@@ -1,7 +1,7 @@
 //! Diagnosis of a pending pod. The result is a funnel chart: each row is a scheduler filter, and each bar is a group of nodes that fail the same filter.
 
 use super::detail::Detail;
-use super::filter::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
 use super::node::{self, short_key};
 use super::obstacle::Obstacles;
 use super::pod::{Phase, Pod, not_created};
@@ -105,13 +105,15 @@ impl Snapshot {
 
     /// Completes `explanation` for a pod that has no node.
     fn explain(&self, pod: &Pod, mut explanation: Explanation) -> Explanation {
-        let groups = Alike::all(&self.scheduler, pod.template);
+        let groups = RejectionGroup::all(&self.scheduler, pod.template);
         let verdicts = Verdict::all(&groups);
-        let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
+        let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::from_resource(resource));
         let failures: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.first_failure()?.0)).collect();
         let gates: Vec<Gate> =
             failures.iter().flatten().copied().chain(requested).collect::<BTreeSet<_>>().into_iter().collect();
-        let remaining = |gate: Gate| failures.iter().filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate)).count();
+        let remaining = |gate: Gate| {
+            failures.iter().filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate)).count()
+        };
         explanation.rows = gates.iter().map(|gate| self.row(pod, *gate, remaining(*gate))).collect();
         explanation.rows.truncate(explanation.rows.partition_point(|row| row.left > 0) + 1);
         explanation.zones = self.zones(pod, &verdicts, &gates);
@@ -133,7 +135,8 @@ impl Snapshot {
             (None, Some(node)) => {
                 let sentence = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { overall_cause() };
                 let sharers = pod.workload.map_or(1, |index| self.workloads[index].sharer_count().max(1));
-                sentence.with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
+                sentence
+                    .with_unchecked(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
             }
             (None, None) if explanation.remedies.is_empty() => {
                 self.with_nominated(obstacles.with_nearest_node(overall_cause(), &verdicts))
@@ -152,15 +155,20 @@ impl Snapshot {
         let quota = quota::refusing_quota(&self.quotas, &pod.quota_charge).filter(|_| admission.is_none());
         let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
-        let awaits_predecessor = ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
-        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(awaits_predecessor), quota)
+        let awaits_predecessor =
+            ahead.map(|other| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
+        (
+            quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold_reason.clone()).or(awaits_predecessor),
+            quota,
+        )
     }
 
     /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it, if there are any.
     pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
-        let victims = self.pods_on(node).filter(|victim| victim.phase == Phase::Terminating && priority(victim) < priority(pod));
+        let victims =
+            self.pods_on(node).filter(|victim| victim.phase == Phase::Terminating && priority(victim) < priority(pod));
         Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
     }
 
@@ -168,7 +176,8 @@ impl Snapshot {
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
         let (node, victims) = self.victims(pod)?;
         let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));
-        let sentence = filter::unschedulable_sentence(self.cluster(), &Alike::all(&self.scheduler, pod.template));
+        let sentence =
+            filter::unschedulable_sentence(self.cluster(), &RejectionGroup::all(&self.scheduler, pod.template));
         (sentence.phrase != Phrase::FitsNow)
             .then(|| sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }
@@ -187,13 +196,13 @@ impl Snapshot {
         let waited = waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
         let replicas = pod.workload.map(|index| {
             let workload = &self.workloads[index];
-            Phrase::Replicas.with(&[&short_key(&workload.name), &self.siblings(pod).count(), &workload.replicas])
+            Phrase::Replicas.with(&[&short_key(&workload.name), &self.sibling_nodes(pod).count(), &workload.replicas])
         });
         waited.into_iter().chain(replicas).collect()
     }
 
     /// Returns the node of each bound pod of the same workload.
-    /*>>sibling_nodes*/ fn siblings(&self, pod: &Pod) -> impl Iterator<Item = NodeId> {
+    fn sibling_nodes(&self, pod: &Pod) -> impl Iterator<Item = NodeId> {
         self.replicas(pod).filter_map(|other| self.node_of(other))
     }
 
@@ -208,11 +217,15 @@ impl Snapshot {
                 let labels: Vec<_> =
                     template.node_selector.iter().map(|(key, value)| format!("{}={value}", short_key(key))).collect();
                 let terms = template.node_affinity.required.as_deref().map(node::format_terms);
-                (Phrase::RowLabels.with(&[]), request_detail(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
+                (
+                    Phrase::RowLabels.with(&[]),
+                    request_detail(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")),
+                )
             }
-            Gate::Volume => {
-                (Phrase::RowVolume.with(&[]), request_detail(join_distinct(pod.facts.mounts.iter().map(|mount| &*mount.claim))))
-            }
+            Gate::Volume => (
+                Phrase::RowVolume.with(&[]),
+                request_detail(join_distinct(pod.facts.mounts.iter().map(|mount| &*mount.claim))),
+            ),
             Gate::Ports => (
                 Phrase::RowPorts.with(&[]),
                 request_detail(join_distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)))),
@@ -230,7 +243,8 @@ impl Snapshot {
                     .collect();
                 let detail = (hard.len() == 1).then(|| Phrase::AtMostApart.with(&[&hard[0].max_skew]));
                 (
-                    Phrase::RowSpread.with(&[&join_distinct(hard.iter().map(|constraint| topology_noun(&constraint.topology_key)))]),
+                    Phrase::RowSpread
+                        .with(&[&join_distinct(hard.iter().map(|constraint| topology_noun(&constraint.topology_key)))]),
                     detail,
                 )
             }
@@ -243,7 +257,9 @@ impl Snapshot {
         let by_zone = self.groups(node::zone).len() <= ZONES_MAX;
         let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
         let passed = |verdict: &Verdict| {
-            verdict.first_failure().map_or(gates.len(), |(failed_gate, _)| gates.partition_point(|gate| *gate < failed_gate))
+            verdict
+                .first_failure()
+                .map_or(gates.len(), |(failed_gate, _)| gates.partition_point(|gate| *gate < failed_gate))
         };
         let mut groups: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
         for (index, verdict) in verdicts.iter().enumerate() {
@@ -251,7 +267,7 @@ impl Snapshot {
             groups.entry((zone(verdict.node), rank)).or_default().push(verdict);
         }
         let mut siblings = vec![0; verdicts.len()];
-        self.siblings(pod).for_each(|id| siblings[id.0 as usize] += 1);
+        self.sibling_nodes(pod).for_each(|id| siblings[id.0 as usize] += 1);
         let mut zones: Vec<Zone> = Vec::new();
         for ((name, _), members) in groups {
             let nodes = members.iter().map(|verdict| self.node(verdict.node).name.clone()).collect();

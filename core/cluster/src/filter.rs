@@ -25,7 +25,7 @@ pub(super) enum Gate<'a> {
 }
 
 impl<'a> Gate<'a> {
-    /*>>from_rejection*/ pub fn of(rejection: &'a Rejection) -> Self {
+    pub fn from_rejection(rejection: &'a Rejection) -> Self {
         match &rejection.reason {
             Reason::Unschedulable => Self::Cordon,
             Reason::Untolerated { key, .. } if key == UNSCHEDULABLE => Self::Cordon,
@@ -34,13 +34,13 @@ impl<'a> Gate<'a> {
             Reason::OtherNode { .. } => Self::Volume,
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => Self::Volume,
             Reason::TooManyPods { .. } => Self::Pods,
-            Reason::Insufficient { resource, .. } => Self::of_resource(resource),
+            Reason::Insufficient { resource, .. } => Self::from_resource(resource),
             _ if rejection.filter == Filter::PodTopologySpread => Self::Spread,
             _ => Self::Affinity,
         }
     }
 
-    /*>>from_resource*/ pub fn of_resource(resource: &'a str) -> Self {
+    pub fn from_resource(resource: &'a str) -> Self {
         match resource {
             CPU => Self::Cpu,
             MEMORY => Self::Memory,
@@ -68,9 +68,9 @@ pub(super) struct Verdict {
 
 impl Verdict {
     /// Returns a verdict for each node in `groups`, sorted by node ID.
-    pub fn all(groups: &[Alike]) -> Vec<Self> {
+    pub fn all(groups: &[RejectionGroup]) -> Vec<Self> {
         let mut verdicts = Vec::new();
-        for Alike { verdict, nodes } in groups {
+        for RejectionGroup { verdict, nodes } in groups {
             verdicts.extend(nodes.iter().map(|&node| Self { node, rejections: Rc::clone(&verdict.rejections) }));
         }
         order::sort_by_key(&mut verdicts, |verdict| (0, verdict.node.0));
@@ -79,23 +79,27 @@ impl Verdict {
 
     /// Returns the first gate that the node fails, with the reason.
     pub fn first_failure(&self) -> Option<(Gate<'_>, &Reason)> {
-        self.rejections.iter().map(|rejection| (Gate::of(rejection), &rejection.reason)).min_by_key(|(gate, _)| *gate)
+        self.rejections
+            .iter()
+            .map(|rejection| (Gate::from_rejection(rejection), &rejection.reason))
+            .min_by_key(|(gate, _)| *gate)
     }
 
     /// Returns whether the node fails at least one gate, and only gates that satisfy `predicate`.
     pub fn fails_only(&self, predicate: impl Fn(Gate) -> bool) -> bool {
-        !self.rejections.is_empty() && self.rejections.iter().all(|rejection| predicate(Gate::of(rejection)))
+        !self.rejections.is_empty()
+            && self.rejections.iter().all(|rejection| predicate(Gate::from_rejection(rejection)))
     }
 }
 
 /// A group of nodes with identical rejections, which therefore need to be examined only once. A node that lacks a resource forms a group by itself.
-/*>>RejectionGroup*/ pub(super) struct Alike {
+pub(super) struct RejectionGroup {
     /// The verdict for the group's first node.
     pub verdict: Verdict,
     nodes: Vec<NodeId>,
 }
 
-impl Alike {
+impl RejectionGroup {
     /// Groups all nodes by their rejections of `template`. Groups are ordered by their first node.
     pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
         let groups = scheduler.filter_grouped(template).into_iter();
@@ -108,11 +112,11 @@ impl Alike {
     }
 
     pub fn passes(&self, gate: Gate) -> bool {
-        self.verdict.rejections.iter().all(|rejection| Gate::of(rejection) != gate)
+        self.verdict.rejections.iter().all(|rejection| Gate::from_rejection(rejection) != gate)
     }
 }
 
-pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a Alike>) -> usize {
+pub(super) fn node_count<'a>(groups: impl Iterator<Item = &'a RejectionGroup>) -> usize {
     groups.map(|group| group.nodes.len()).sum()
 }
 
@@ -122,22 +126,24 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
 }
 
 /// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches.
-pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[Alike]) -> Sentence {
+pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
     let failures: Vec<_> = groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
-    let Some(gate) = failures.iter().map(|(_, (gate, _))| *gate).max().filter(|_| failures.len() == groups.len()) else {
+    let Some(gate) = failures.iter().map(|(_, (gate, _))| *gate).max().filter(|_| failures.len() == groups.len())
+    else {
         return Phrase::FitsNow.with(&[&node_count(groups.iter().filter(|group| group.verdict.rejections.is_empty()))]);
     };
-    let furthest: Vec<(&Alike, &Reason)> =
+    let furthest: Vec<(&RejectionGroup, &Reason)> =
         failures.iter().filter(|(_, failure)| failure.0 == gate).map(|(group, failure)| (*group, failure.1)).collect();
     let count = node_count(furthest.iter().map(|(group, _)| *group));
     let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free_amount(reason) };
-    let (best, reason) = *furthest.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
+    let (best, reason) =
+        *furthest.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
     match reason {
         _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
         Reason::Untolerated { .. } | Reason::Unschedulable => {
-            let keys = furthest
-                .iter()
-                .filter_map(|(_, reason)| if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None });
+            let keys = furthest.iter().filter_map(|(_, reason)| {
+                if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None }
+            });
             Phrase::AllTainted.with(&[&join_distinct(keys)])
         }
         Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confinement_sentence(groups, gate),
@@ -171,10 +177,11 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[Alike]) -> Sen
 }
 
 /// Explains why the label or volume filter leaves no node: either no node matches, or the matching nodes failed an earlier filter.
-fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
+fn confinement_sentence(groups: &[RejectionGroup], gate: Gate) -> Sentence {
     let matching = || groups.iter().filter(|group| group.passes(gate));
     let count = node_count(matching());
-    let is_cordoned = |group: &Alike| group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
+    let is_cordoned =
+        |group: &RejectionGroup| group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon);
     match gate {
         Gate::Volume if count == 0 => Phrase::VolumeUnreachable.with(&[]),
         Gate::Volume => Phrase::VolumeConfines.with(&[&count]),
@@ -182,8 +189,9 @@ fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
         _ if matching().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&count]),
         _ => {
             let failures = matching().filter_map(|group| group.verdict.first_failure());
-            let keys = failures
-                .filter_map(|(_, reason)| if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None });
+            let keys = failures.filter_map(|(_, reason)| {
+                if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None }
+            });
             Phrase::MatchesTainted.with(&[&count, &join_distinct(keys)])
         }
     }
@@ -191,14 +199,15 @@ fn confinement_sentence(groups: &[Alike], gate: Gate) -> Sentence {
 
 fn skew_sentence(
     cluster: &Cluster,
-    groups: &[Alike],
-    furthest: &[(&Alike, &Reason)],
+    groups: &[RejectionGroup],
+    furthest: &[(&RejectionGroup, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
     let within_skew = groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
-    let allowed_domains = join_distinct(cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()));
+    let allowed_domains =
+        join_distinct(cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()));
     let count = node_count(furthest.iter().map(|(group, _)| *group));
-    let fails_on_key = |(_, reason): &(&Alike, &Reason)| matches!(reason, Reason::Skew { key: skew_key, .. } if skew_key == key);
+    let fails_on_key = |(_, reason): &(&RejectionGroup, &Reason)| matches!(reason, Reason::Skew { key: skew_key, .. } if skew_key == key);
     if key == HOSTNAME || allowed_domains.is_empty() || !furthest.iter().all(fails_on_key) {
         return Phrase::Skewed.with(&[&count, &topology_noun(key), &max_skew]);
     }

@@ -1,6 +1,6 @@
 //! Remaining capacity: how many more replicas of a pod fit, and which resources are stranded.
 
-use super::filter::{Alike, Gate, Verdict};
+use super::filter::{Gate, RejectionGroup, Verdict};
 use super::node;
 use super::obstacle::Obstacles;
 use super::overview::Group;
@@ -90,7 +90,7 @@ impl Snapshot {
             place_all(&mut scheduler, pod.template);
         }
         let cluster = scheduler.cluster();
-        let groups = Alike::all(&scheduler, pod.template);
+        let groups = RejectionGroup::all(&scheduler, pod.template);
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
         let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();
@@ -122,7 +122,7 @@ impl Snapshot {
         &self,
         filled_cluster: &Cluster,
         pod: &Pod,
-        groups: &[Alike],
+        groups: &[RejectionGroup],
         (capacity, node_count): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
         if let Some((quota, remaining)) =
@@ -130,15 +130,27 @@ impl Snapshot {
         {
             let mut spent = [quota.clone()];
             quota::charge(&mut spent, &pod.quota_charge, remaining);
-            return (remaining as usize, Phrase::FitByQuota.with(&[&remaining, &capacity]), Some(quota::refusal(&spent[0], pod)));
+            return (
+                remaining as usize,
+                Phrase::FitByQuota.with(&[&remaining, &capacity]),
+                Some(quota::refusal(&spent[0], pod)),
+            );
         }
         if pod.hold_reason.is_none() && groups.iter().any(|group| group.verdict.rejections.is_empty()) {
             return (capacity, Phrase::FitAtLeast.with(&[&capacity]), None);
         }
-        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|candidate| candidate.bound_id.is_some()).unwrap_or(pod).name;
-        let limit =
-            pod.hold_reason.clone().unwrap_or_else(|| Obstacles { cluster: filled_cluster, pod, pod_name: &name }.cause(groups));
-        (capacity, if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&capacity, &node_count]), Some(limit))
+        let name = |id: PodId| {
+            &*self.pods.get(id.0 as usize).filter(|candidate| candidate.bound_id.is_some()).unwrap_or(pod).name
+        };
+        let limit = pod
+            .hold_reason
+            .clone()
+            .unwrap_or_else(|| Obstacles { cluster: filled_cluster, pod, pod_name: &name }.cause(groups));
+        (
+            capacity,
+            if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&capacity, &node_count]),
+            Some(limit),
+        )
     }
 }
 
@@ -148,7 +160,8 @@ fn place_one(scheduler: &mut Scheduler, template: TemplateId) -> bool {
 
 fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let pod = scheduler.cluster().pod_template(template);
-    let is_spread = pod.spread.iter().any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    let is_spread =
+        pod.spread.iter().any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
         return scheduler.fill(template, DEPENDENT_MAX);
     }
@@ -172,8 +185,10 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
             .map(|(name, _)| name)
             .filter(|name| is_physical(name) && ![CPU, MEMORY].contains(name)),
     );
-    let full: Vec<&Verdict> =
-        verdicts.iter().filter(|verdict| verdict.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some())).collect();
+    let full: Vec<&Verdict> = verdicts
+        .iter()
+        .filter(|verdict| verdict.fails_only(|gate| gate == Gate::Pods || gate.resource().is_some()))
+        .collect();
     let find_stranded = |resource: &str, lacking: &str| {
         let is_stranded = |verdict: &&&Verdict| {
             verdict.first_failure().is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
@@ -194,5 +209,8 @@ fn stranded(cluster: &Cluster, template: TemplateId, verdicts: &[Verdict]) -> Ve
     };
     let lacking_resources: std::collections::BTreeSet<&str> =
         full.iter().filter_map(|verdict| Some(verdict.first_failure()?.0.resource().unwrap_or("pods"))).collect();
-    resources.iter().flat_map(|resource| lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking))).collect()
+    resources
+        .iter()
+        .flat_map(|resource| lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking)))
+        .collect()
 }

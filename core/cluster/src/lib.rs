@@ -35,6 +35,7 @@ mod fits;
 mod repack;
 
 pub use detail::Detail;
+pub use explanation::{Bar, Explanation, Row, Zone};
 pub use fits::{Fits, Stranded};
 pub use overview::{Group, Overview, Pending, Usage};
 pub use read::{DUMP_LIMIT, File, is_dump, is_manifest_name};
@@ -45,7 +46,6 @@ pub use sentence::{Phrase, Sentence, fill, listed, span};
 pub use share::{LINK_PREFIX, Names, from_link, shared, to_link};
 pub use snapshot::{Refusal, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
-pub use explanation::{Bar, Explanation, Row, Zone};
 
 // Alias kept for compatibility with earlier releases.
 pub use self::Explanation as Why;

@@ -85,7 +85,7 @@ pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) 
 }
 
 /// Returns a new, healthy node of the same kind and in the same zone as `model`.
-/*>>healthy_copy*/ pub(super) fn twin(model: &Node) -> Node {
+pub(super) fn healthy_copy(model: &Node) -> Node {
     let mut copy = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
     copy.taints.retain(|taint| !is_condition(taint));
     // Local volume drivers store the node's name under their own label keys.

@@ -1,7 +1,7 @@
 //! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
 
 use super::detail::Detail;
-use super::filter::{self, Alike, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
 use super::node::{self, UNSCHEDULABLE, short_key};
 use super::pod::{ClaimBinding, Mount, Pod};
 use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
@@ -18,7 +18,7 @@ pub(super) struct Obstacles<'a> {
 
 impl Obstacles<'_> {
     /// Explains why the pod has no node: a summary of all nodes, followed by the specific obstacles on one example node.
-    pub fn cause(&self, groups: &[Alike]) -> Sentence {
+    pub fn cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
@@ -39,7 +39,9 @@ impl Obstacles<'_> {
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
             _ if is_confined => self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate),
-            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.describe(sentence, last.node, reason),
+            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => {
+                self.describe(sentence, last.node, reason)
+            }
             _ => sentence,
         }
     }
@@ -47,8 +49,13 @@ impl Obstacles<'_> {
     /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a volume rank last, because volumes are hardest to move, while capacity is easiest to free.
     pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[Verdict]) -> Sentence {
         let distance = |verdict: &&Verdict| {
-            let is_out_of_reach = verdict.rejections.iter().any(|rejection| Gate::of(rejection) == Gate::Volume);
-            (is_out_of_reach, verdict.rejections.len(), verdict.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume))
+            let is_out_of_reach =
+                verdict.rejections.iter().any(|rejection| Gate::from_rejection(rejection) == Gate::Volume);
+            (
+                is_out_of_reach,
+                verdict.rejections.len(),
+                verdict.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume),
+            )
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return sentence };
         let sentence = sentence.with_detail(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
@@ -56,7 +63,7 @@ impl Obstacles<'_> {
     }
 
     fn describe_all(&self, sentence: Sentence, verdict: &Verdict, include_gate: &dyn Fn(Gate) -> bool) -> Sentence {
-        let rejections = verdict.rejections.iter().filter(|rejection| include_gate(Gate::of(rejection)));
+        let rejections = verdict.rejections.iter().filter(|rejection| include_gate(Gate::from_rejection(rejection)));
         rejections.fold(sentence, |sentence, Rejection { reason, .. }| self.describe(sentence, verdict.node, reason))
     }
 
@@ -67,7 +74,8 @@ impl Obstacles<'_> {
             Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return sentence,
             Reason::Unschedulable => (Detail::Cordoned, String::new()),
             Reason::Untolerated { .. } => {
-                let taints = node::untolerated(node, pod).filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
+                let taints =
+                    node::untolerated(node, pod).filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
                 (Detail::Tainted, taints.map(node::taint_text).collect::<Vec<_>>().join(", "))
             }
             Reason::OtherLabel { .. } => {
@@ -81,8 +89,9 @@ impl Obstacles<'_> {
             Reason::TooManyPods { .. } => (Detail::Full, String::new()),
             Reason::Insufficient { resource, .. } if resource.starts_with(PORT_PREFIX) => {
                 let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
-                let holders = self.names(&|other, node_id| node_id == id && holds(other));
-                return sentence.with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
+                let holders = self.matching_pod_names(&|other, node_id| node_id == id && holds(other));
+                return sentence
+                    .with_detail(Detail::PortHeld, &[&node.name, &&resource[PORT_PREFIX.len()..], &holders]);
             }
             Reason::Insufficient { resource, asked: requested, .. } if !resource.starts_with(VOLUME) => {
                 (Detail::Short, format_with_resource(resource, requested - filter::free_amount(reason)))
@@ -109,7 +118,9 @@ impl Obstacles<'_> {
     fn describe_claim(&self, sentence: Sentence, node: &str, reason: &Reason) -> Sentence {
         let Some(Mount { claim, binding, .. }) = self.mount(reason) else { return sentence };
         match binding {
-            ClaimBinding::Volume { name, terms } => sentence.with_detail(Detail::OutOfReach, &[&node, claim, name, terms]),
+            ClaimBinding::Volume { name, terms } => {
+                sentence.with_detail(Detail::OutOfReach, &[&node, claim, name, terms])
+            }
             ClaimBinding::Class(class) => sentence.with_detail(Detail::NoVolume, &[&node, claim, class]),
             ClaimBinding::Node(selected) => sentence.with_detail(Detail::NodeSelected, &[claim, selected]),
         }
@@ -121,9 +132,14 @@ impl Obstacles<'_> {
         let pod = self.template();
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |subject: &PodTemplate, other: &PodTemplate| {
-            subject.anti_affinity.iter().any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, subject, other))
+            subject
+                .anti_affinity
+                .iter()
+                .any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, subject, other))
         };
-        let conflicting_pods = self.names(&|other, node_id| domain(node_id) == domain(id) && (avoids(pod, other) || avoids(other, pod)));
+        let conflicting_pods = self.matching_pod_names(&|other, node_id| {
+            domain(node_id) == domain(id) && (avoids(pod, other) || avoids(other, pod))
+        });
         if key != VOLUME {
             return sentence.with_detail(Detail::Collides, &[&node::get(cluster, id).name, &conflicting_pods]);
         }
@@ -146,7 +162,7 @@ impl Obstacles<'_> {
         self.pod.facts.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
     }
 
-    /*>>matching_pod_names*/ fn names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
+    fn matching_pod_names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
         let pods =
             self.cluster.pods().filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
         join_distinct(pods.map(|(id, _)| short_key((self.pod_name)(id))))

@@ -83,7 +83,10 @@ impl Snapshot {
 
     pub(super) fn groups(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<Group> {
         let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
-        self.cluster().nodes().filter_map(|(_, node)| group_name(node)).for_each(|name| *counts.entry(name).or_default() += 1);
+        self.cluster()
+            .nodes()
+            .filter_map(|(_, node)| group_name(node))
+            .for_each(|name| *counts.entry(name).or_default() += 1);
         counts.into_iter().map(|(name, count)| Group { name: name.to_owned(), count: count as usize }).collect()
     }
 
@@ -91,8 +94,9 @@ impl Snapshot {
         let mut groups = Vec::<Pending>::new();
         let mut group_indices = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
-            let index =
-                *group_indices.entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text))).or_insert(groups.len());
+            let index = *group_indices
+                .entry((pod.template, pod.hold_reason.as_ref().map(|hold| &hold.text)))
+                .or_insert(groups.len());
             match groups.get_mut(index) {
                 Some(group) => group.alike.push(pod.name.clone()),
                 None => groups.push(Pending { pod: pod.name.clone(), alike: Vec::new() }),

@@ -122,7 +122,7 @@ impl Snapshot {
             items.iter().try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
             let mut admit_object = |object: &Object| {
                 let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
-                let Some(mut spec) = Owner::of(object)?.next_spec(None, ordinal) else { return Ok(None) };
+                let Some(mut spec) = Owner::from_object(object)?.next_spec(None, ordinal) else { return Ok(None) };
                 // In a pod printed by kubectl, the node name was chosen by the scheduler and is not a constraint.
                 spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
@@ -140,7 +140,10 @@ impl Snapshot {
 }
 
 /// Calls `callback` with the deduplicated objects of the supported kinds. The objects borrow from texts that live only for this call.
-pub(super) fn with_items<T>(files: &[File], callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>) -> Result<T, Refusal> {
+pub(super) fn with_items<T>(
+    files: &[File],
+    callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>,
+) -> Result<T, Refusal> {
     let texts = decode_files(files)?;
     let pruned: Vec<_> =
         texts.iter().map(|text| (text.len() >= PRUNE_BYTES_MIN).then(|| prune::yaml(text)).flatten()).collect();
@@ -180,7 +183,9 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
     let parse_unpruned = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
-        Some(pruned) => yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(parse_unpruned, Ok),
+        Some(pruned) => {
+            yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(parse_unpruned, Ok)
+        }
         None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(parse_unpruned, Ok),
         // Only the YAML parser reports line numbers, and only the JSON parser accepts documents without `---` between them.
         None => parse_unpruned().or_else(|error| prune::json(text).ok_or(error)),

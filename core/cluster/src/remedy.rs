@@ -52,7 +52,7 @@ pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str
     let needed = quota.used.saturating_add(quota.requested_by(&pod.quota_charge)?);
     let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
     quota::refusing_quota(&others, &pod.quota_charge).is_none().then(|| Remedy {
-        change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &at_least(&quota.resource, needed)]),
+        change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &format_rounded_up(&quota.resource, needed)]),
         effect: Phrase::OneMorePod.with(&[]),
         node: Some(node.to_owned()),
     })
@@ -76,7 +76,7 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
 }
 
 /// Formats a required amount, rounding bytes up. [`amount`] would round them down.
-/*>>format_rounded_up*/ fn at_least(resource: &str, value: i64) -> String {
+fn format_rounded_up(resource: &str, value: i64) -> String {
     if is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
         format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64))
     } else {
@@ -106,18 +106,25 @@ impl<'a> Trial<'a> {
     fn request_less(&self) -> Option<Remedy> {
         let lacking = |verdict: &'a Verdict| {
             verdict.rejections.iter().filter_map(|rejection| match &rejection.reason {
-                Reason::Insufficient { resource, asked: requested, .. } => Some((resource, *requested, filter::free_amount(&rejection.reason))),
+                Reason::Insufficient { resource, asked: requested, .. } => {
+                    Some((resource, *requested, filter::free_amount(&rejection.reason)))
+                }
                 _ => None,
             })
         };
-        let permille = |verdict| lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0);
-        let short_of_resources = self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
+        let permille =
+            |verdict| lacking(verdict).map(|(_, requested, free)| free * 1_000 / requested).min().unwrap_or(0);
+        let short_of_resources =
+            self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
         // Cutting a request to less than a tenth is not a realistic remedy.
-        let best = short_of_resources.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= REQUEST_PERMILLE_MIN)?;
+        let best = short_of_resources
+            .max_by_key(|verdict| permille(verdict))
+            .filter(|verdict| permille(verdict) >= REQUEST_PERMILLE_MIN)?;
         // A manifest states requests without the overhead.
         let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
         let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_physical(name));
-        let mut requests: Quantities = requests.map(|(name, requested)| (name.to_owned(), requested - overhead(name))).gather();
+        let mut requests: Quantities =
+            requests.map(|(name, requested)| (name.to_owned(), requested - overhead(name))).gather();
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, requested, free) in lacking(best) {
             requests.insert(name.clone(), Some(free - overhead(name)).filter(|available| *available > 0)?);
@@ -147,7 +154,9 @@ impl<'a> Trial<'a> {
             sentence = sentence.with_detail(Detail::Shares, &[&shares.join(", ").trim()]);
         }
         match self.template.overhead.get(resource) {
-            Some(overhead) => sentence.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)]),
+            Some(overhead) => {
+                sentence.with_detail(Detail::BesidesOverhead, &[&format_with_resource(resource, *overhead)])
+            }
             None => sentence,
         }
     }
@@ -191,7 +200,9 @@ impl<'a> Trial<'a> {
 
     fn allow_skew(&self) -> Option<Remedy> {
         let skews = self.failing_only(Gate::Spread).filter_map(|verdict| match &verdict.rejections[0].reason {
-            Reason::Skew { key, count, own: self_match, least: min_count, .. } => Some((count + self_match - min_count, key, count + self_match, *min_count)),
+            Reason::Skew { key, count, own: self_match, least: min_count, .. } => {
+                Some((count + self_match - min_count, key, count + self_match, *min_count))
+            }
             _ => None,
         });
         let (skew, key, max_count, min_count) = skews.min()?;
@@ -200,7 +211,11 @@ impl<'a> Trial<'a> {
             constraints.for_each(|constraint| constraint.max_skew = constraint.max_skew.max(skew as u32));
         };
         let key = topology_noun(key);
-        self.confirm(&edit, Phrase::AllowSkew.with(&[&key, &skew]), Phrase::LessEven.with(&[&key, &max_count, &min_count]))
+        self.confirm(
+            &edit,
+            Phrase::AllowSkew.with(&[&key, &skew]),
+            Phrase::LessEven.with(&[&key, &max_count, &min_count]),
+        )
     }
 
     fn relax_affinity(&self) -> Option<Remedy> {
@@ -237,8 +252,8 @@ impl<'a> Trial<'a> {
             let template = scheduler.template(PodTemplate { never_preempts: false, priority, ..self.template.clone() });
             scheduler.preempt(template.ok()?, &budgets)
         };
-        let preemption =
-            attempt(snapshot.scheduler.clone(), current_priority).or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
+        let preemption = attempt(snapshot.scheduler.clone(), current_priority)
+            .or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
         let victims: Vec<&Pod> = preemption.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
         let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
         let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));

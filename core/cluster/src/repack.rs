@@ -67,7 +67,7 @@ impl Snapshot {
         let mut has_received = vec![false; nodes.len()];
         let mut now = 0;
         let mut freed_cpu = 0_i64;
-let mut freed_memory = 0_i64;
+        let mut freed_memory = 0_i64;
         for id in nodes {
             if has_received[id.0 as usize] {
                 continue;
@@ -89,7 +89,7 @@ let mut freed_memory = 0_i64;
                     };
                     freed.push(Freed { node: node.name.clone(), moves: placed.into_iter().map(step).collect() });
                     freed_cpu = freed_cpu.saturating_add(node::allocatable(node, CPU));
-freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
+                    freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
                 }
             }
         }
@@ -111,8 +111,9 @@ freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
         let moved = emptied
             .flat_map(|id| self.movable_pods(id))
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
-        let unchecked: Vec<&str> =
-            moved.flat_map(|(replacement, index)| replacement.unchecked(self.workloads[index].sharer_count())).collect();
+        let unchecked: Vec<&str> = moved
+            .flat_map(|(replacement, index)| replacement.unchecked(self.workloads[index].sharer_count()))
+            .collect();
         Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
     }
 
@@ -149,7 +150,8 @@ freed_memory = freed_memory.saturating_add(node::allocatable(node, MEMORY));
     /// Returns the reason why the replacement of an evicted `pod` would not be created or not reach the scheduler.
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
         let replacement = pod.replacement_pod();
-        let mut quotas: Vec<_> = self.quotas.iter().filter(|quota| quota.namespace == pod.namespace()).cloned().collect();
+        let mut quotas: Vec<_> =
+            self.quotas.iter().filter(|quota| quota.namespace == pod.namespace()).cloned().collect();
         quota::charge(&mut quotas, &pod.quota_charge, -1);
         quota::first_refusal(&quotas, &replacement).or(replacement.hold_reason)
     }

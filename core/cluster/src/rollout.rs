@@ -21,7 +21,7 @@ pub(super) struct Rollout<'a> {
     /// The other pods of the pending pod's workload.
     siblings: Vec<&'a Pod>,
     /// Number of `siblings` that are bound before the rollout.
-    /*>>bound_before*/ before: usize,
+    bound_before: usize,
     replicas: usize,
 }
 
@@ -42,7 +42,7 @@ impl<'a> Rollout<'a> {
         let siblings: Vec<&Pod> = snapshot.replicas(pod).filter(|other| other.name != pod.name).collect();
         let bound_before = siblings.iter().filter(|sibling| sibling.bound_id.is_some()).count();
         let desired = pod.workload.map_or(1, |index| snapshot.workloads[index].replicas as usize);
-        Self { snapshot, pod, change, siblings, before: bound_before, replicas: desired.max(bound_before + 1) }
+        Self { snapshot, pod, change, siblings, bound_before, replicas: desired.max(bound_before + 1) }
     }
 
     /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect` extended by the side effects, and the first new pod's node. Returns `None` if the number of running pods does not increase.
@@ -50,7 +50,9 @@ impl<'a> Rollout<'a> {
         let update =
             self.pod.workload.map_or(UpdateStrategy::None, |index| self.snapshot.workloads[index].update_strategy);
         let (state, change) = match update {
-            _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.with_detail(Detail::Untried, &[])),
+            _ if self.replicas > REPLICAS_MAX => {
+                (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[]))
+            }
             UpdateStrategy::Rolling { surge, unavailable } => {
                 self.deployment(change, surge.resolve_ceil(self.replicas), unavailable.resolve_floor(self.replicas))?
             }
@@ -62,14 +64,14 @@ impl<'a> Rollout<'a> {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
-            UpdateStrategy::ByNode => (self.alone()?, change.with_detail(Detail::Untried, &[])),
-            UpdateStrategy::None => match self.alone() {
+            UpdateStrategy::ByNode => (self.replace_pending_only()?, change.with_detail(Detail::Untried, &[])),
+            UpdateStrategy::None => match self.replace_pending_only() {
                 Some(state) => (state, change),
                 None => (self.all_at_once()?, change.with_detail(Detail::DeleteAll, &[])),
             },
         };
         let mut effect = match effect.phrase {
-            _ if self.before == 0 || update == UpdateStrategy::None && state.new.len() == 1 => effect,
+            _ if self.bound_before == 0 || update == UpdateStrategy::None && state.new.len() == 1 => effect,
             Phrase::TouchesNothing => effect.with_detail(Detail::OnlyRolls, &[&self.replicas]),
             _ => effect.with_detail(Detail::Rolls, &[&self.replicas]),
         };
@@ -90,17 +92,19 @@ impl<'a> Rollout<'a> {
         let unrestricted = self.rolling(surge, replicas);
         if unrestricted.new.len() == replicas {
             let bounds = std::iter::successors(Some(unavailable + 1), |bound| Some(bound + 1 + bound / 4));
-            let mut tried = bounds.take_while(|bound| *bound < replicas).map(|bound| (self.rolling(surge, bound), bound));
-            let (state, bound) = tried.find(|(state, _)| state.new.len() == replicas).unwrap_or((unrestricted, replicas));
+            let mut tried =
+                bounds.take_while(|bound| *bound < replicas).map(|bound| (self.rolling(surge, bound), bound));
+            let (state, bound) =
+                tried.find(|(state, _)| state.new.len() == replicas).unwrap_or((unrestricted, replicas));
             return Some((state, change.with_detail(Detail::WithUnavailable, &[&bound])));
         }
-        let (state, change) = if configured.running() > self.before {
+        let (state, change) = if configured.running() > self.bound_before {
             (configured, change)
         } else {
             (unrestricted, change.with_detail(Detail::WithUnavailable, &[&replicas]))
         };
         let running = state.running();
-        (running > self.before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
+        (running > self.bound_before).then(|| (state, change.with_detail(Detail::Partly, &[&running, &replicas])))
     }
 
     /// Applies the Deployment controller's two rules until nothing changes: there are at most `surge` extra pods, and an old pod is deleted only if enough old pods and ready new pods remain. Unready old pods are deleted first, then the newest.
@@ -126,7 +130,7 @@ impl<'a> Rollout<'a> {
 
     /// Replaces the pending pod first, and then the other pods from the highest ordinal down.
     fn by_ordinal(&self) -> Option<State<'_>> {
-        let mut state = self.alone()?;
+        let mut state = self.replace_pending_only()?;
         state.old.retain(|(_, id)| id.is_some());
         while let Some(index) = (0..state.old.len()).max_by_key(|index| state.old[*index].0.ordinal) {
             let pod = state.stop(index);
@@ -136,19 +140,20 @@ impl<'a> Rollout<'a> {
     }
 
     /// Recreates only the pending pod.
-    /*>>replace_pending_only*/ fn alone(&self) -> Option<State<'_>> {
+    fn replace_pending_only(&self) -> Option<State<'_>> {
         let mut state = self.begin();
-        state.release(self.pod);
-        (state.start(self.pod) && state.running() > self.before).then_some(state)
+        state.release_quota(self.pod);
+        (state.start(self.pod) && state.running() > self.bound_before).then_some(state)
     }
 
     fn all_at_once(&self) -> Option<State<'_>> {
         let mut state = self.begin();
-        state.release(self.pod);
+        state.release_quota(self.pod);
         while !state.old.is_empty() {
             state.stop(0);
         }
-        let mut pods = [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|sibling| sibling.bound_id.is_some()));
+        let mut pods =
+            [self.pod].into_iter().chain(self.siblings.iter().copied().filter(|sibling| sibling.bound_id.is_some()));
         pods.all(|pod| state.start(pod)).then_some(state)
     }
 
@@ -197,11 +202,11 @@ impl<'a> State<'a> {
     fn stop(&mut self, index: usize) -> &'a Pod {
         let (pod, id) = self.old.remove(index);
         id.and_then(|id| self.scheduler.unbind(id));
-        self.release(pod);
+        self.release_quota(pod);
         pod
     }
 
-    /*>>release_quota*/ fn release(&mut self, pod: &Pod) {
+    fn release_quota(&mut self, pod: &Pod) {
         if !self.rollout.snapshot.is_uncreated(pod) {
             quota::charge(&mut self.quotas, &pod.quota_charge, -1);
         }

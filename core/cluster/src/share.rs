@@ -95,7 +95,7 @@ pub enum Names {
 /// Returns an error if a file is invalid.
 pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
     with_items(files, &mut |items| {
-        let aliases = (names == Names::Anonymous).then(|| Aliases::of(items));
+        let aliases = (names == Names::Anonymous).then(|| Aliases::from_items(items));
         let mut writer = Writer { out: r#"{"apiVersion":"v1","kind":"List","items":["#.to_owned(), aliases };
         // Nodes come first, because `is_dump` recognises a dump by them.
         let (nodes, others): (Vec<_>, Vec<_>) = items.iter().partition(|item| item.object.kind == "Node");
@@ -120,8 +120,12 @@ pub fn to_link(list: &str) -> Option<String> {
 /// # Errors
 /// Returns an error if the link is truncated, corrupted or too large.
 pub fn from_link(link: &str) -> Result<File, Refusal> {
-    let payload =
-        link.trim().rsplit('#').next().filter(|fragment| fragment.len() <= LINK_LIMIT).and_then(|fragment| fragment.strip_prefix(LINK_PREFIX));
+    let payload = link
+        .trim()
+        .rsplit('#')
+        .next()
+        .filter(|fragment| fragment.len() <= LINK_LIMIT)
+        .and_then(|fragment| fragment.strip_prefix(LINK_PREFIX));
     let packed = payload.and_then(|payload| URL_SAFE_NO_PAD.decode(payload).ok());
     let bytes = packed.and_then(|packed| decompress_to_vec_zlib_with_limit(&packed, UNPACKED_LIMIT).ok());
     Ok(File { name: "cluster.json".to_owned(), bytes: bytes.ok_or_else(|| Phrase::BrokenLink.with(&[]))? })
@@ -135,7 +139,7 @@ struct Aliases {
 
 impl Aliases {
     /// Creates descriptive aliases for the names that appear in results, such as `node-3`, `zone-1` and `deployment-12`.
-    /*>>from_items*/ fn of(items: &[Item]) -> Self {
+    fn from_items(items: &[Item]) -> Self {
         let preserved = KNOWN_WORDS
             .iter()
             .copied()
@@ -144,15 +148,17 @@ impl Aliases {
             .chain(POOLS)
             .chain(CONTROL_PLANE);
         let preserved = preserved.chain(REGIONS).chain(PER_POD_LABELS);
-        let mut aliases =
-            Self { by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
+        let mut aliases = Self {
+            by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).gather(),
+            counts: BTreeMap::new(),
+        };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.
             if let (Ok(Some(owner)), Some(hash)) = (item.object.owner(), label(item, "pod-template-hash"))
                 && let Some(stem) = owner.name.strip_suffix(&format!("-{hash}"))
             {
-                let alias = format!("{}-{}", aliases.name(stem, "deployment"), aliases.name(&hash, "hash"));
+                let alias = format!("{}-{}", aliases.alias(stem, "deployment"), aliases.alias(&hash, "hash"));
                 aliases.by_name.entry(owner.name).or_insert(alias);
             }
         }
@@ -160,11 +166,11 @@ impl Aliases {
         for item in items {
             let labels = ZONES.map(|key| (key, "zone")).into_iter().chain(POOLS.map(|key| (key, "pool")));
             for (value, stem) in labels.filter_map(|(key, stem)| Some((label(item, key)?, stem))) {
-                aliases.name(&value, stem);
+                aliases.alias(&value, stem);
             }
             if let Ok(key) = item.object.key() {
-                aliases.name(&key.namespace, "namespace");
-                aliases.name(&key.name, &key.kind.to_lowercase());
+                aliases.alias(&key.namespace, "namespace");
+                aliases.alias(&key.name, &key.kind.to_lowercase());
             }
         }
         aliases
@@ -172,13 +178,14 @@ impl Aliases {
 
     /// Creates aliases that preserve how controllers derive names: pods are named by their ordinals, and claims after their pods.
     fn keep_derived_names(&mut self, items: &[Item]) {
-        let objects_of_kind = |kind: &'static str| items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object);
+        let objects_of_kind =
+            |kind: &'static str| items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object);
         let mut stems: Vec<(String, String)> = Vec::new();
         for set in objects_of_kind("StatefulSet") {
             let name = set.name().unwrap_or_default();
             let templates = list_at(set.node, &["spec", "volumeClaimTemplates"]);
             for claim in templates.iter().filter_map(|template| text_at(template, &["metadata", "name"])) {
-                let alias = format!("{}-{}", self.name(claim, "claim"), self.name(&name, "statefulset"));
+                let alias = format!("{}-{}", self.alias(claim, "claim"), self.alias(&name, "statefulset"));
                 stems.push((format!("{claim}-{name}"), alias));
             }
         }
@@ -187,23 +194,23 @@ impl Aliases {
             let set = object.owner().ok().flatten().filter(|owner| owner.kind == "StatefulSet" && object.kind == "Pod");
             if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, suffix)| suffix.parse::<u32>().is_ok()) {
                 let claim = || stems.iter().find(|(original, _)| original == stem).map(|(_, alias)| alias.clone());
-                if let Some(alias) = set.map(|set| self.name(&set.name, "statefulset")).or_else(claim) {
+                if let Some(alias) = set.map(|set| self.alias(&set.name, "statefulset")).or_else(claim) {
                     self.by_name.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
                 }
             }
             let ephemeral =
                 list_at(object.node, &["spec", "volumes"]).iter().filter(|volume| volume.get("ephemeral").is_some());
             for volume in ephemeral.filter_map(|volume| text_at(volume, &["name"])) {
-                let alias = format!("{}-{}", self.name(&name, "pod"), self.name(volume, "name"));
+                let alias = format!("{}-{}", self.alias(&name, "pod"), self.alias(volume, "name"));
                 self.by_name.entry(format!("{name}-{volume}")).or_insert(alias);
             }
         }
     }
 
-    /*>>alias*/ fn name(&mut self, word: &str, stem: &str) -> String {
+    fn alias(&mut self, word: &str, stem: &str) -> String {
         // The label of a volume may list several zones.
         if word.contains("__") {
-            return word.split("__").map(|part| self.name(part, stem)).collect::<Vec<_>>().join("__");
+            return word.split("__").map(|part| self.alias(part, stem)).collect::<Vec<_>>().join("__");
         }
         if word.len() <= DIGITS_MAX && word.bytes().all(|byte| byte.is_ascii_digit()) {
             return word.to_owned();
@@ -243,11 +250,11 @@ impl Writer {
             (_, Shape::Plain) => self.out += &text(node).unwrap_or_default(),
             // The scheduler adds a missing tag to a pod's image before it looks for it on nodes.
             (Value::Text(image), Shape::Image) if self.aliases.is_some() => {
-                let name = self.name(&with_tag(image), "image");
+                let name = self.alias(&with_tag(image), "image");
                 self.string(&with_tag(&name));
             }
             _ => {
-                let name = self.name(&text(node).unwrap_or_default(), "name");
+                let name = self.alias(&text(node).unwrap_or_default(), "name");
                 self.string(&name);
             }
         }
@@ -260,11 +267,11 @@ impl Writer {
             let inner = shape.field(&pair.key).filter(|inner| !matches!(inner, Shape::Text) || self.aliases.is_none());
             let Some(inner) = inner else { continue };
             let key = match (shape, pair.key.split_once('.')) {
-                (Shape::Labels, _) => self.name(&pair.key, "label"),
+                (Shape::Labels, _) => self.alias(&pair.key, "label"),
                 (Shape::Quantities, Some((part @ ("requests" | "limits"), name))) => {
-                    format!("{part}.{}", self.name(name, "resource"))
+                    format!("{part}.{}", self.alias(name, "resource"))
                 }
-                (Shape::Quantities, _) => self.name(&pair.key, "resource"),
+                (Shape::Quantities, _) => self.alias(&pair.key, "resource"),
                 _ => pair.key.to_string(),
             };
             self.separate();
@@ -275,8 +282,8 @@ impl Writer {
         self.out.push('}');
     }
 
-    /*>>alias*/ fn name(&mut self, word: &str, stem: &str) -> String {
-        self.aliases.as_mut().map_or_else(|| word.to_owned(), |aliases| aliases.name(word, stem))
+    fn alias(&mut self, word: &str, stem: &str) -> String {
+        self.aliases.as_mut().map_or_else(|| word.to_owned(), |aliases| aliases.alias(word, stem))
     }
 
     fn string(&mut self, text: &str) {

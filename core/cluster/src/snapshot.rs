@@ -187,7 +187,8 @@ fn find(names: &[&str], query: &str, not_found_phrase: Phrase) -> Result<usize, 
         [] => Err(not_found(names, query, not_found_phrase)),
         [index] => Ok(*index),
         indices => {
-            Err(Phrase::Ambiguous.with(&[&query, &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>())]))
+            Err(Phrase::Ambiguous
+                .with(&[&query, &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>())]))
         }
     }
 }

@@ -123,7 +123,9 @@ impl Snapshot {
 }
 
 fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
-    let failed = |kind| result.setbacks.iter().filter(|setback| setback.kind == kind).map(|setback| setback.pods.len()).sum::<usize>();
+    let failed = |kind| {
+        result.setbacks.iter().filter(|setback| setback.kind == kind).map(|setback| setback.pods.len()).sum::<usize>()
+    };
     let moved = result.moves.iter().filter(|pod_move| pod_move.from.is_some()).count();
     let counts = [
         (Phrase::PodsMove, moved),

@@ -3,7 +3,7 @@
 use super::table::{count_param, duration_param, nodes};
 use super::{AnyParams, Outbox, Plan, Protocol, Reads};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Param, ParamKind, KeyedValues};
+use switchyard_base::policy::{KeyedValues, Param, ParamKind};
 
 pub(super) const NODES: Param = nodes("How many control nodes; a majority of them has to work.", 3);
 pub(super) const TIMEOUT_MIN: Param =
@@ -25,7 +25,12 @@ pub(super) const fn reads(default: Reads) -> Param {
 
 /// Returns the plan for replicas that run with `params`, and takes the settings of their host from `values`.
 pub(super) fn replica_plan(values: KeyedValues<'_>, params: AnyParams) -> Box<Plan> {
-    Box::new(Plan::Replicas { nodes: values.integer("nodes") as u8, sync: values.duration("sync"), sessions: values.count("sessions"), params })
+    Box::new(Plan::Replicas {
+        nodes: values.integer("nodes") as u8,
+        sync: values.duration("sync"),
+        sessions: values.count("sessions"),
+        params,
+    })
 }
 
 /// Settings for timers, log compaction and reads that several protocols share.
@@ -49,7 +54,7 @@ impl Default for Common {
 }
 
 impl Common {
-    /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
+    pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         Self {
             timeout: [TIMEOUT_MIN.key, TIMEOUT_MAX.key].map(|key| values.duration(key)),
             heartbeat: values.duration(HEARTBEAT.key),

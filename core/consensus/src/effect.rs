@@ -100,8 +100,13 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Creates an outbox that keeps only messages and responses. It suits in-memory replicas whose host has no clock and reads their logs directly.
-    /*>>messages_only*/ pub fn of_messages() -> Self {
+    pub fn messages_only() -> Self {
         Self { keeps_notes: false, keeps_all: false, ..Self::default() }
+    }
+
+    /// The older name of [`Self::messages_only`].
+    pub fn of_messages() -> Self {
+        Self::messages_only()
     }
 
     /// Sets whether notes are recorded from now on.
@@ -123,8 +128,13 @@ impl<P: Protocol> Outbox<P> {
 
     /// Returns `false` if only messages and responses are kept, so that the caller can skip building other effects.
     #[inline]
-    /*>>keeps_all_effects*/ pub fn is_whole(&self) -> bool {
+    pub fn keeps_all_effects(&self) -> bool {
         self.keeps_all
+    }
+
+    /// The older name of [`Self::keeps_all_effects`].
+    pub fn is_whole(&self) -> bool {
+        self.keeps_all_effects()
     }
 
     /// Removes and returns all effects in insertion order.
@@ -173,34 +183,34 @@ impl<P: Protocol> Outbox<P> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
         if self.keeps_all {
-            self.put(|| Effect::Persist(write()));
+            self.push_with(|| Effect::Persist(write()));
         }
     }
 
     /// Sends `message`.
     #[inline]
     pub fn send(&mut self, to: ReplicaId, message: P::Message) {
-        self.put(|| Effect::Send { to, message });
+        self.push_with(|| Effect::Send { to, message });
     }
 
     /// Sends the result of `message`, constructing it in place, which is cheaper than moving it into the outbox.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
-        self.put(|| Effect::Send { to, message: message() });
+        self.push_with(|| Effect::Send { to, message: message() });
     }
 
     /// Sets `timer` to a delay between `min` and `max`.
     #[inline]
     pub fn set_timer(&mut self, timer: P::Timer, min: Duration, max: Duration) {
         if self.keeps_all {
-            self.put(|| Effect::SetTimer { timer, min, max });
+            self.push_with(|| Effect::SetTimer { timer, min, max });
         }
     }
 
     /// Cancels a timer.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         if self.keeps_all {
-            self.put(|| Effect::CancelTimer(timer));
+            self.push_with(|| Effect::CancelTimer(timer));
         }
     }
 
@@ -208,48 +218,48 @@ impl<P: Protocol> Outbox<P> {
     #[inline]
     pub fn apply(&mut self, first: Index, entries: Entries<P::Command>) {
         if self.keeps_all {
-            self.put(|| Effect::Apply { first, entries });
+            self.push_with(|| Effect::Apply { first, entries });
         }
     }
 
     /// Announces that this replica acts as the leader of `term` from now on.
     pub fn lead(&mut self, term: Term) {
         if self.keeps_all {
-            self.put(|| Effect::Lead { term });
+            self.push_with(|| Effect::Lead { term });
         }
     }
 
     /// Replaces the state machine's state.
     pub fn restore(&mut self, index: Index, state: P::Snapshot) {
         if self.keeps_all {
-            self.put(|| Effect::Restore { index, state });
+            self.push_with(|| Effect::Restore { index, state });
         }
     }
 
     /// Asks for a snapshot.
     pub fn take_snapshot(&mut self, index: Index) {
         if self.keeps_all {
-            self.put(|| Effect::TakeSnapshot { index });
+            self.push_with(|| Effect::TakeSnapshot { index });
         }
     }
 
     /// Answers a request.
     #[inline]
     pub fn respond(&mut self, response: Response) {
-        self.put(|| Effect::Respond(response));
+        self.push_with(|| Effect::Respond(response));
     }
 
     /// Records the reason for a decision.
     #[inline]
     pub fn note(&mut self, note: P::Note) {
         if self.keeps_notes {
-            self.put(|| Effect::Note(note));
+            self.push_with(|| Effect::Note(note));
         }
     }
 
     /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and not copied.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>push_with*/ fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
+    fn push_with(&mut self, effect: impl FnOnce() -> Effect<P>) {
         // The loop proves to the compiler that there is spare capacity, so it drops the check in `push`.
         while self.effects.len() == self.effects.capacity() {
             self.effects.reserve(1);

@@ -56,10 +56,10 @@ impl<C> Entry<C> {
 
 /// Consecutive entries that logs and messages share. Several entries are reference-counted, so cloning or slicing copies none. A single entry is stored inline and cloned, which for small commands costs less than sharing it; make large commands cheap to clone.
 #[derive(Clone)]
-pub struct Entries<C>(Run<C>);
+pub struct Entries<C>(Repr<C>);
 
 #[derive(Clone)]
-/*>>Repr*/ enum Run<C> {
+enum Repr<C> {
     Empty,
     One(Entry<C>),
     /// The range `from..to` of `shared`. Invariant: `from < to`, and both are within the slice.
@@ -95,33 +95,38 @@ impl<C: Clone> Batch<C> {
 impl<C> Entries<C> {
     /// Creates an empty sequence without allocating.
     pub const fn empty() -> Self {
-        Self(Run::Empty)
+        Self(Repr::Empty)
     }
 
     /// Creates a sequence of one entry without allocating.
     pub const fn one(entry: Entry<C>) -> Self {
-        Self(Run::One(entry))
+        Self(Repr::One(entry))
     }
 
     fn shared(shared: Arc<[Entry<C>]>, commands_term: Option<Term>) -> Self {
         match u32::try_from(shared.len()).expect("logs are shorter than four billion entries") {
             0 => Self::empty(),
-            to => Self(Run::Many { shared, from: 0, to, commands_term }),
+            to => Self(Repr::Many { shared, from: 0, to, commands_term }),
         }
     }
 
     /// Returns the common term of the entries, if it is known without a scan that all are commands of one term.
     #[inline]
-    /*>>commands_term*/ pub fn commands_of(&self) -> Option<Term> {
+    pub fn commands_term(&self) -> Option<Term> {
         match &self.0 {
-            Run::Many { commands_term, .. } => *commands_term,
-            Run::Empty | Run::One(_) => None,
+            Repr::Many { commands_term, .. } => *commands_term,
+            Repr::Empty | Repr::One(_) => None,
         }
+    }
+
+    /// The older name of [`Self::commands_term`].
+    pub fn commands_of(&self) -> Option<Term> {
+        self.commands_term()
     }
 
     #[inline]
     pub(super) fn as_single(&self) -> Option<&Entry<C>> {
-        if let Run::One(entry) = &self.0 { Some(entry) } else { None }
+        if let Repr::One(entry) = &self.0 { Some(entry) } else { None }
     }
 
     /// Returns the single entry that is stored inline.
@@ -131,7 +136,7 @@ impl<C> Entries<C> {
     #[inline]
     pub fn into_single(self) -> Result<Entry<C>, Self> {
         match self.0 {
-            Run::One(entry) => Ok(entry),
+            Repr::One(entry) => Ok(entry),
             other => Err(Self(other)),
         }
     }
@@ -144,9 +149,9 @@ impl<C> Entries<C> {
         let from = from.min(self.len());
         let count = count.min(self.len() - from);
         match &mut self.0 {
-            _ if count == 0 => self.0 = Run::Empty,
-            Run::Empty | Run::One(_) => {}
-            Run::Many { from: first, to, .. } => {
+            _ if count == 0 => self.0 = Repr::Empty,
+            Repr::Empty | Repr::One(_) => {}
+            Repr::Many { from: first, to, .. } => {
                 *first += from as u32;
                 *to = *first + count as u32;
             }
@@ -170,8 +175,8 @@ impl<C: Clone> Entries<C> {
     #[must_use]
     pub fn cut(&self, from: usize, count: usize) -> Self {
         match &self.0 {
-            Run::One(entry) if from == 0 && count > 0 => Self(Run::One(entry.clone())),
-            Run::Many { .. } => {
+            Repr::One(entry) if from == 0 && count > 0 => Self(Repr::One(entry.clone())),
+            Repr::Many { .. } => {
                 let mut slice = self.clone();
                 slice.keep(from, count);
                 slice
@@ -196,9 +201,9 @@ impl<C> Deref for Entries<C> {
     #[inline]
     fn deref(&self) -> &[Entry<C>] {
         match &self.0 {
-            Run::Empty => &[],
-            Run::One(entry) => std::slice::from_ref(entry),
-            Run::Many { shared, from, to, .. } => &shared[*from as usize..*to as usize],
+            Repr::Empty => &[],
+            Repr::One(entry) => std::slice::from_ref(entry),
+            Repr::Many { shared, from, to, .. } => &shared[*from as usize..*to as usize],
         }
     }
 }

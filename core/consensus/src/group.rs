@@ -12,7 +12,7 @@ pub struct Group {
 }
 
 impl Group {
-    /*>>from_boot*/ pub fn of<P: Protocol>(boot: &Boot<P>) -> Self {
+    pub fn from_boot<P: Protocol>(boot: &Boot<P>) -> Self {
         Self { id: boot.id, all: boot.membership.voters.with(boot.id) }
     }
 
@@ -40,25 +40,25 @@ impl Group {
 pub(crate) struct Acks([Index; REPLICAS_MAX]);
 
 impl Acks {
-    /*>>get*/ pub fn of(&self, replica: ReplicaId) -> Index {
+    pub fn get(&self, replica: ReplicaId) -> Index {
         self.0[replica.index()]
     }
 
     /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the recorded index.
     pub fn raise(&mut self, replica: ReplicaId, index: Index) {
-        self.0[replica.index()] = self.of(replica).max(index);
+        self.0[replica.index()] = self.get(replica).max(index);
     }
 
     /// Returns the highest index that a majority has, given that the leader's log ends at `last`.
     pub fn majority_index(&self, group: Group, last: Index) -> Index {
-        let reached = |id| if id == group.id { last } else { self.of(id) };
+        let reached = |id| if id == group.id { last } else { self.get(id) };
         quorum::reached_by(group.all, reached).unwrap_or(last).min(last)
     }
 
     pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;
-        peers.iter().map(|id| PeerView { id, next_index, match_index: self.of(id), flow, active: true }).collect()
+        peers.iter().map(|id| PeerView { id, next_index, match_index: self.get(id), flow, active: true }).collect()
     }
 }
 

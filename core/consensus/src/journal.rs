@@ -164,7 +164,7 @@ impl<C: Value, S: Value> Executor<C, S> {
         if index <= self.commit {
             return false;
         }
-        while out.is_whole() && self.commit < index {
+        while out.keeps_all_effects() && self.commit < index {
             let first = self.commit.next();
             let entries = self.log().shared_entries(first, index);
             self.commit = self.commit.plus(entries.len());

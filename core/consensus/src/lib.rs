@@ -258,13 +258,13 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Returns whether the protocol guarantees Log Matching. Implementations override this method, and callers use its clearer name, [`Self::has_log_matching`].
     fn has_one_past(&self) -> bool {
-    true
-}
+        true
+    }
 
-/// Returns whether the protocol guarantees Log Matching: logs that share an entry agree on all earlier entries.
-fn has_log_matching(&self) -> bool {
-    self.has_one_past()
-}
+    /// Returns whether the protocol guarantees Log Matching: logs that share an entry agree on all earlier entries.
+    fn has_log_matching(&self) -> bool {
+        self.has_one_past()
+    }
 
     /// Returns a protocol-specific invariant that this replica violates, if any. The invariants common to all protocols are not checked here.
     fn broken(&self) -> Option<Invariant> {

@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 const LINEAR_SCAN_MAX: usize = 16;
 
 /// The maximum length of an owned run. The full capacity is allocated at once, so that a growing log copies nothing.
-/*>>OWNED_RUN_MAX*/ const OWN_RUN_MAX: usize = 128;
+const OWNED_RUN_MAX: usize = 128;
 /// The minimum length at which a batch of commands is shared. Shorter batches are copied, because many short runs are slow to search. Other entries have to be inspected one by one anyway, so they are copied if there are fewer than [`OWNED_RUN_MAX`].
 const SHARED_RUN_MIN: usize = 8;
 
@@ -21,7 +21,7 @@ const SHORT_RUN_CAPACITY: usize = 4;
 enum Run<C> {
     Shared(Entries<C>),
     /// Entries that the log owns. Invariant: at most [`OWNED_RUN_MAX`].
-    /*>>Owned*/ Own(Vec<Entry<C>>),
+    Owned(Vec<Entry<C>>),
 }
 
 impl<C> Run<C> {
@@ -29,21 +29,21 @@ impl<C> Run<C> {
     fn entries(&self) -> &[Entry<C>] {
         match self {
             Self::Shared(entries) => entries,
-            Self::Own(entries) => entries,
+            Self::Owned(entries) => entries,
         }
     }
 
     fn truncate(&mut self, count: usize) {
         match self {
             Self::Shared(entries) => entries.truncate(count),
-            Self::Own(entries) => entries.truncate(count),
+            Self::Owned(entries) => entries.truncate(count),
         }
     }
 
     fn advance(&mut self, count: usize) {
         match self {
             Self::Shared(entries) => entries.advance(count),
-            Self::Own(entries) => drop(entries.drain(..count)),
+            Self::Owned(entries) => drop(entries.drain(..count)),
         }
     }
 }
@@ -54,7 +54,7 @@ impl<C: Clone> Run<C> {
     fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
             Self::Shared(entries) => entries.cut(from, count),
-            Self::Own(entries) => Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))]),
+            Self::Owned(entries) => Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))]),
         }
     }
 }
@@ -125,13 +125,13 @@ impl<C> Log<C> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
-            Some((first, Run::Own(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
+            Some((first, Run::Owned(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
             _ => self.find(index),
         }
     }
 
     fn find(&self, index: Index) -> Option<&Entry<C>> {
-        let (first, run) = &self.runs[self.run_of(index)?];
+        let (first, run) = &self.runs[self.run_index(index)?];
         run.entries().get(index.since(*first) as usize)
     }
 
@@ -187,7 +187,7 @@ impl<C> Log<C> {
     /// Discards the entries up to `index`, which becomes the base.
     pub fn compact(&mut self, index: Index) {
         let Some(term) = self.term_at(index) else { return };
-        self.runs.drain(..self.run_of(index.next()).unwrap_or(self.runs.len()));
+        self.runs.drain(..self.run_index(index.next()).unwrap_or(self.runs.len()));
         if let Some((first, run)) = self.runs.first_mut() {
             run.advance(index.next().since(*first) as usize);
             *first = index.next();
@@ -208,7 +208,7 @@ impl<C> Log<C> {
 
     /// Returns the position in `runs` of the run that holds `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>run_index*/ fn run_of(&self, index: Index) -> Option<usize> {
+    fn run_index(&self, index: Index) -> Option<usize> {
         if index <= self.base_index || index > self.last_index {
             return None;
         }
@@ -231,8 +231,8 @@ impl<C: Clone> Log<C> {
         if previous == self.last_index
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
             && self.terms.last().is_some_and(|(_, last)| last == term)
-            && let Some((_, Run::Own(run))) = self.runs.last_mut()
-            && run.len() < OWN_RUN_MAX
+            && let Some((_, Run::Owned(run))) = self.runs.last_mut()
+            && run.len() < OWNED_RUN_MAX
         {
             if let Ok(entry) = entries.into_single() {
                 run.push(entry);
@@ -240,22 +240,25 @@ impl<C: Clone> Log<C> {
             self.last_index = previous.next();
             return false;
         }
-        self.append_any(previous, entries)
+        self.append_general(previous, entries)
     }
 
     #[inline]
-    /*>>append_general*/ fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
+    fn append_general(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut membership_changed = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
         let slice = &entries[..];
-        let commands_term = entries.commands_of();
+        let commands_term = entries.commands_term();
         // Scanning the entries costs less than calling `track_entry` for each.
-        let are_commands_of_term = |term: &Term| slice.iter().all(|entry| entry.term == *term && entry.command().is_some());
-        membership_changed |= match commands_term.or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term)) {
+        let are_commands_of_term =
+            |term: &Term| slice.iter().all(|entry| entry.term == *term && entry.command().is_some());
+        membership_changed |= match commands_term
+            .or_else(|| self.terms.last().map(|(_, term)| *term).filter(are_commands_of_term))
+        {
             Some(term) => self.track_commands(term, slice.len()),
             None => slice.iter().fold(false, |membership_changed, entry| self.track_entry(entry) | membership_changed),
         };
-        if slice.len() < commands_term.map_or(OWN_RUN_MAX, |_| SHARED_RUN_MIN) {
+        if slice.len() < commands_term.map_or(OWNED_RUN_MAX, |_| SHARED_RUN_MIN) {
             self.copy_entries(first, slice)
         } else {
             self.runs.push((first, Run::Shared(entries)))
@@ -268,12 +271,13 @@ impl<C: Clone> Log<C> {
     fn copy_entries(&mut self, first: Index, entries: &[Entry<C>]) {
         match self.runs.last_mut() {
             _ if entries.is_empty() => {}
-            Some((_, Run::Own(run))) if run.len() + entries.len() <= OWN_RUN_MAX => run.extend_from_slice(entries),
+            Some((_, Run::Owned(run))) if run.len() + entries.len() <= OWNED_RUN_MAX => run.extend_from_slice(entries),
             last => {
-                let capacity = if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWN_RUN_MAX };
+                let capacity =
+                    if matches!(last, Some((_, Run::Shared(_)))) { SHORT_RUN_CAPACITY } else { OWNED_RUN_MAX };
                 let mut run = Vec::with_capacity(capacity);
                 run.extend_from_slice(entries);
-                self.runs.push((first, Run::Own(run)));
+                self.runs.push((first, Run::Owned(run)));
             }
         }
     }
@@ -301,7 +305,7 @@ impl<C: Clone> Log<C> {
 
     /// Returns at most `count` entries, starting at `index`. They are not copied if one shared run holds them all.
     pub fn entries(&self, index: Index, count: usize) -> Entries<C> {
-        let Some(run_index) = self.run_of(index) else { return Entries::empty() };
+        let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];
         let from = index.since(*first) as usize;
         if run.entries().len() - from >= count || run_index + 1 == self.runs.len() {
@@ -315,7 +319,7 @@ impl<C: Clone> Log<C> {
 
     /// Returns the entries from `index` up to and including `last`, stopping early at the end of the run that holds `index`.
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
-        let Some(run_index) = self.run_of(index) else { return Entries::empty() };
+        let Some(run_index) = self.run_index(index) else { return Entries::empty() };
         let (first, run) = &self.runs[run_index];
         run.slice(index.since(*first) as usize, last.next().since(index) as usize)
     }

@@ -122,8 +122,13 @@ pub struct Membership {
 
 impl Membership {
     /// Creates a membership that has only `voters`.
-    /*>>from_voters*/ pub const fn of(voters: ReplicaSet) -> Self {
+    pub const fn from_voters(voters: ReplicaSet) -> Self {
         Self { voters, outgoing: ReplicaSet::EMPTY, learners: ReplicaSet::EMPTY }
+    }
+
+    /// The older name of [`Self::from_voters`].
+    pub const fn of(voters: ReplicaSet) -> Self {
+        Self::from_voters(voters)
     }
 
     /// Returns whether the cluster is in joint consensus between two sets of voters.

@@ -75,7 +75,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         out.note(Why::Started { ballot: boot.storage.promised });
         boot.params.common.set_timeout(Timer::Failure, out);
         Self {
-            group: Group::of(&boot),
+            group: Group::from_boot(&boot),
             params: boot.params,
             skips_holes: false,
             commit: boot.storage.base(),
@@ -141,12 +141,13 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn broken(&self) -> Option<Invariant> {
-        let exceeds_promise = |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
+        let exceeds_promise =
+            |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
         (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last())).then_some(Invariant::PeriodOrder)
     }
 
     fn view(&self) -> ReplicaView {
-        let mut view = ReplicaView::of(self, self.group, self.promises);
+        let mut view = ReplicaView::from_replica(self, self.group, self.promises);
         // An entry keeps the term of its first proposal, but the view shows the ballot in which it was last accepted.
         for (term, index) in view.log_terms.iter_mut().rev().zip((1..=view.last_index.0).rev()) {
             *term = self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));
@@ -194,7 +195,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Gives the replica `role` in its promised ballot, to set up the initial state of an exercise.
     #[doc(hidden)]
-    /*>>assume_role*/ pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
+    pub fn assume_role(&mut self, role: Role, out: &mut Outbox<Self>) {
         self.role = role;
         self.promises = self.group.only_self();
         self.last_sent = self.state.last();

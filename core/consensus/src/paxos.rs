@@ -95,7 +95,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::of(&boot);
+        let group = Group::from_boot(&boot);
         let params = boot.params;
         let mut chosen = Executor::start(boot.storage.chosen, params.common.snapshot_entries, out);
         chosen.execute(chosen.last(), out);
@@ -182,7 +182,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     }
 
     fn view(&self) -> ReplicaView {
-        ReplicaView::of(
+        ReplicaView::from_replica(
             self,
             self.group,
             self.decrees.get(&self.first_unchosen()).map_or(ReplicaSet::EMPTY, Decree::answers),

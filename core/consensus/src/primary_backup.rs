@@ -98,7 +98,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::of(&boot);
+        let group = Group::from_boot(&boot);
         let params = boot.params;
         let (durable, journal) = boot.storage;
         let log = Executor::start(journal, params.snapshot_entries, out);
@@ -131,7 +131,9 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         match message {
             Message::Ping { view, ping } if self.is_service() => self.on_ping(from, view, ping, out),
             _ if self.is_service() => {}
-            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. } if view < current_view => {
+            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. }
+                if view < current_view =>
+            {
                 out.note(Why::Refused { primary: from, view, current: current_view });
                 out.send(from, Message::Stale { view: current_view });
             }
@@ -209,7 +211,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             peers,
             votes: Votes::default(),
             lease: self.serving,
-            ..ReplicaView::of(self, self.group, self.synced)
+            ..ReplicaView::from_replica(self, self.group, self.synced)
         }
     }
 

@@ -35,9 +35,9 @@ pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
 pub use preset::{Setting, SettingRole};
 pub use profile::{Mistake, PROFILE};
+pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 pub use storage::{Snapshot, Storage, Write};
 pub use table::ENTRY;
-pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 
 use super::{
     Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView, Request, RequestId,

@@ -71,16 +71,27 @@ pub(super) trait Serve: Protocol {
         let Status { role, term, leader, .. } = self.status();
         let is_leader = role == Role::Leader;
         let index = self.next_index();
-        let answer =
-            |id, index| if is_leader { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } };
+        let answer = |id, index| {
+            if is_leader { Response::Proposed { id, term, index } } else { Response::NotLeader { id, leader } }
+        };
         let entries = match request {
             Request::Propose(proposal) => {
                 out.respond(answer(proposal.id, index));
-                Entries::one(Entry { term, payload: Payload::Command { stamp: proposal.stamp, command: proposal.command } })
+                Entries::one(Entry {
+                    term,
+                    payload: Payload::Command { stamp: proposal.stamp, command: proposal.command },
+                })
             }
             Request::ProposeAll(proposals) => {
-                proposals.iter().enumerate().for_each(|(offset, proposal)| out.respond(answer(proposal.id, index.plus(offset))));
-                proposals.into_iter().map(|proposal| (proposal.stamp, proposal.command)).collect::<Batch<_>>().in_term(term)
+                proposals
+                    .iter()
+                    .enumerate()
+                    .for_each(|(offset, proposal)| out.respond(answer(proposal.id, index.plus(offset))));
+                proposals
+                    .into_iter()
+                    .map(|proposal| (proposal.stamp, proposal.command))
+                    .collect::<Batch<_>>()
+                    .in_term(term)
             }
             Request::ProposeBatch(id, batch) => {
                 out.respond(answer(id, index));

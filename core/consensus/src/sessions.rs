@@ -38,7 +38,7 @@ struct Session<R> {
     unanswered: u32,
     /// The replies to applied commands that may be retried, by serial number. Invariant: no key is below `unanswered`.
     replies: AscendingMap<u32, R>,
-    /*>>last_used*/ used: u64,
+    last_used: u64,
 }
 
 impl<R> Session<R> {
@@ -97,11 +97,11 @@ impl<R> Sessions<R> {
             return None;
         }
         let full = self.open.len() >= self.capacity;
-        let evicted = self.open.iter().min_by_key(|(_, session)| session.used).map(|(id, _)| id).filter(|_| full);
+        let evicted = self.open.iter().min_by_key(|(_, session)| session.last_used).map(|(id, _)| id).filter(|_| full);
         if let Some(evicted) = evicted {
             self.open.remove(evicted);
         }
-        self.open.insert(id, Session { unanswered: 0, replies: AscendingMap::default(), used: self.uses });
+        self.open.insert(id, Session { unanswered: 0, replies: AscendingMap::default(), last_used: self.uses });
         evicted
     }
 
@@ -134,7 +134,7 @@ impl<R> Sessions<R> {
     #[inline(never)]
     fn record_tracked(&mut self, stamp: Stamp, reply: R) {
         let Some(session) = self.open.get_mut(stamp.session) else { return };
-        session.used = self.uses;
+        session.last_used = self.uses;
         // The client cannot have the reply to this command yet, so its serial caps `unanswered`.
         session.unanswered = session.unanswered.max(stamp.unanswered.min(stamp.serial));
         session.replies.remove_while(|serial| serial < session.unanswered);

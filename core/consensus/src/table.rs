@@ -89,8 +89,10 @@ impl Protocols for Consensus {
             values.filter(|(key, _)| is_shared(key) || policy.key() == other.key() && *key != MISTAKE).collect();
         if let Some([min, max]) = other.build().params().map(|params| params.patience().map(Value::Duration)) {
             let has_elections = policy.entry().params.iter().any(|param| param.key == "election_timeout_min");
-            shared
-                .extend([(if has_elections { "election_timeout_min" } else { "lease" }, min), ("election_timeout_max", max)]);
+            shared.extend([
+                (if has_elections { "election_timeout_min" } else { "lease" }, min),
+                ("election_timeout_max", max),
+            ]);
         }
         for (key, value) in shared {
             if policy

@@ -116,7 +116,7 @@ pub struct ReplicaView {
 
 impl ReplicaView {
     /// Builds the view of a replica with a fixed membership from its [`Protocol`] methods. `support` holds the votes that its campaign has gained.
-    /*>>from_replica*/ pub(super) fn of(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
+    pub(super) fn from_replica(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
         let Status { role, term, leader, commit, base, last } = replica.status();
         let shown = last.0.saturating_sub(LOG_SHOWN as u64).max(base.0) + 1..=last.0;
         let term_at = |index| replica.term_at(index).unwrap_or_default();
@@ -137,7 +137,7 @@ impl ReplicaView {
             snapshot: (base > Index::ZERO).then(|| (base, term_at(base))),
             commit_index: commit,
             last_applied: commit,
-            membership: Membership::of(group.all),
+            membership: Membership::from_voters(group.all),
             membership_index: Index::ZERO,
             peers: Vec::new(),
             transfer: None,

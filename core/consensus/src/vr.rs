@@ -89,7 +89,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::of(&boot);
+        let group = Group::from_boot(&boot);
         let params = boot.params;
         let (numbers, journal) = boot.storage;
         let log = Executor::start(journal, params.common.snapshot_entries, out);
@@ -163,7 +163,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
 
     fn view(&self) -> ReplicaView {
         let support = if self.is_primary() { self.responses.answered } else { self.responses.start_change_senders };
-        let mut view = ReplicaView::of(self, self.group, support);
+        let mut view = ReplicaView::from_replica(self, self.group, support);
         if view.role == Role::Leader {
             view.peers = self.acks.views(self.group.others(), self.log.last());
         }

@@ -104,7 +104,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     type Note = Why;
 
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::of(&boot);
+        let group = Group::from_boot(&boot);
         let params = boot.params;
         let Storage { accepted_epoch, current_epoch, history, last_zxid } = boot.storage;
         out.set_timer(Timer::Failure, Duration::ZERO, Duration::ZERO);
@@ -197,7 +197,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             _ => self.followers.synchronized,
         };
         let peers = self.followers.acks.views(self.followers.synchronized, self.history.last());
-        ReplicaView { peers, ..ReplicaView::of(self, self.group, support.with(self.group.id)) }
+        ReplicaView { peers, ..ReplicaView::from_replica(self, self.group, support.with(self.group.id)) }
     }
 
     fn details(&self) -> Option<Details> {
@@ -253,10 +253,10 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 impl<C: Value, S: Value> Zab<C, S> {
     /// Sets the leader, phase, commit index and followers, to set up the initial state of an exercise.
     #[doc(hidden)]
-    /*>>assume_state*/ pub fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
+    pub fn assume_state(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
         self.leader = leader;
         self.phase = phase;
-        self.history.execute(commit, &mut Outbox::<Self>::of_messages());
+        self.history.execute(commit, &mut Outbox::<Self>::messages_only());
         let synchronized = followers.without(self.group.id);
         let has_epoch = phase > Phase::Discovery;
         self.followers = Followers { has_epoch, connected: synchronized, synchronized, ..Followers::default() };

@@ -19,11 +19,11 @@ pub(crate) struct Axis {
 
 impl Axis {
     pub fn to_scale(window: (i64, i64), edges: (f64, f64)) -> Self {
-        Self::even(&[], window, edges)
+        Self::evenly_spaced(&[], window, edges)
     }
 
     /// Creates an axis on which consecutive endpoints of `intervals` are evenly spaced. Gaps that no interval covers are narrower.
-    /*>>evenly_spaced*/ pub fn even(intervals: &[[i64; 2]], window: (i64, i64), (left, right): (f64, f64)) -> Self {
+    pub fn evenly_spaced(intervals: &[[i64; 2]], window: (i64, i64), (left, right): (f64, f64)) -> Self {
         let inside = intervals.iter().flatten().copied().filter(|time| (window.0..=window.1).contains(time));
         let mut knots: Vec<_> = inside.chain([window.0, window.1]).collect();
         knots.sort_unstable();
@@ -34,7 +34,12 @@ impl Axis {
             offsets.push(offsets[offsets.len() - 1] + if is_busy { 1.0 } else { PAUSE_WIDTH });
         }
         let length = offsets[offsets.len() - 1].max(PAUSE_WIDTH);
-        Self { knots, pixels: offsets.iter().map(|offset| left + (right - left) * offset / length).collect(), left, right }
+        Self {
+            knots,
+            pixels: offsets.iter().map(|offset| left + (right - left) * offset / length).collect(),
+            left,
+            right,
+        }
     }
 
     pub fn is_to_scale(&self) -> bool {
@@ -62,9 +67,12 @@ impl Axis {
         let mut previous_label = String::new();
         for tick in ticks {
             let x = self.x(tick);
-            let label = time_format.rough_tick(tick, (first, last));
+            let label = time_format.rounded_tick(tick, (first, last));
             let half_width = font.width(&label) / 2.0;
-            if x - half_width >= next_free_x && label != previous_label && canvas.label(&[(x, y + 13.0)], font, Colour::Soft, &label) {
+            if x - half_width >= next_free_x
+                && label != previous_label
+                && canvas.label(&[(x, y + 13.0)], font, Colour::Soft, &label)
+            {
                 previous_label = label;
                 next_free_x = x.max(half_width) + half_width + if self.is_to_scale() { 8.0 } else { 28.0 };
                 canvas.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::Strong, 1.0));

@@ -6,11 +6,11 @@ use std::ops::{Deref, DerefMut};
 
 impl Colour {
     /// Returns the colour for the `number`th distinct value or message kind. `Class2` is skipped, because it is too close to the red of a violation.
-    /*>>categorical*/ pub(crate) fn value(number: usize) -> Self {
+    pub(crate) fn categorical(number: usize) -> Self {
         [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6][number % 6]
     }
 
-    /*>>for_severity*/ pub(crate) fn of(severity: Severity) -> Self {
+    pub(crate) fn for_severity(severity: Severity) -> Self {
         match severity {
             Severity::Plain => Self::Soft,
             Severity::Good => Self::Good,
@@ -22,7 +22,7 @@ impl Colour {
 
 /// An [`SvgBuilder`] together with the areas that labels must avoid.
 pub(crate) struct Canvas {
-    /*>>svg*/ pen: SvgBuilder,
+    svg: SvgBuilder,
     /// The colour behind the picture.
     background: Colour,
     pub width: f64,
@@ -42,79 +42,79 @@ impl Canvas {
             },
         };
         let background = if theme == Theme::Page { Colour::Panel } else { Colour::Ground };
-        Self { pen: SvgBuilder::painting(paint), background, width, occupied: Vec::new() }
+        Self { svg: SvgBuilder::with_palette(paint), background, width, occupied: Vec::new() }
     }
 
     /// Returns the drawn elements as XML.
-    /*>>into_xml*/ pub fn written(mut self) -> String {
+    pub fn into_xml(mut self) -> String {
         let mut out = String::new();
-        self.pen.take().iter().for_each(|element| element.write(&mut out));
+        self.svg.take().iter().for_each(|element| element.write(&mut out));
         out
     }
 
     pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, style: Style) {
-        self.pen.circle(x, y, radius, style);
+        self.svg.circle(x, y, radius, style);
     }
 
     /// Draws `text` starting at `x` and vertically centred on `y`.
     pub fn text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
-        self.take(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
-        self.pen.text(x, baseline(y, font), kind(font, colour), text);
+        self.reserve(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
+        self.svg.text(x, baseline(y, font), text_style(font, colour), text);
     }
 
     /// Draws `text` centred on `(x, y)`.
-    /*>>centred_text*/ pub fn centred(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
-        self.take(Area::around((x, y), font.width(text), font.size * 1.2));
-        self.pen.text(x, baseline(y, font), kind(font, colour).middle(), text);
+    pub fn centred_text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
+        self.reserve(Area::around((x, y), font.width(text), font.size * 1.2));
+        self.svg.text(x, baseline(y, font), text_style(font, colour).middle(), text);
     }
 
     /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the picture. Returns `false` and draws nothing if none is free.
     pub fn label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
-        self.centred(area.middle(), font, colour, text);
+        self.centred_text(area.middle(), font, colour, text);
         true
     }
 
     /// Draws a label like [`Self::label`], on a background box that covers the lines beneath it.
-    /*>>boxed_label*/ pub fn tag(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+    pub fn boxed_label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
-        self.pen.rect(area, 3.0, Style::fill(self.background).opacity(0.9));
-        self.centred(area.middle(), font, colour, text);
-        self.take(area);
+        self.svg.rect(area, 3.0, Style::fill(self.background).opacity(0.9));
+        self.centred_text(area.middle(), font, colour, text);
+        self.reserve(area);
         true
     }
 
     /// Draws a label like [`Self::label`], with a halo that hides lines only close to the glyphs.
-    /*>>haloed_label*/ pub fn haloed(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
+    pub fn haloed_label(&mut self, candidates: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.find_free_area(candidates, font, text) else { return false };
         let (x, y) = area.middle();
-        self.pen.haloed((x, baseline(y, font)), kind(font, colour).middle(), self.background, text);
-        self.take(area);
+        self.svg.haloed_text((x, baseline(y, font)), text_style(font, colour).middle(), self.background, text);
+        self.reserve(area);
         true
     }
 
     /// Marks `area` as occupied, so that labels avoid it.
-    /*>>reserve*/ pub fn take(&mut self, area: Area) {
+    pub fn reserve(&mut self, area: Area) {
         self.occupied.push(area);
     }
 
     pub fn is_free(&self, area: Area) -> bool {
-        !self.occupied.iter().any(|taken| taken.meets(area))
+        !self.occupied.iter().any(|taken| taken.overlaps(area))
     }
 
     /// Wraps the output of `draw` in the SVG group for the keyboard-focusable `stop`.
-    /*>>focus_group*/ pub fn stop(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
+    pub fn focus_group(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
-        let children = vec![Element::saying("title", &stop.sentence)];
+        let children = vec![Element::with_text("title", &stop.sentence)];
         draw(self);
-        self.gather(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
+        self.group_from(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
     }
 
     /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page or a test finds it.
-    /*>>named_group*/ pub fn part(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
+    pub fn named_group(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         draw(self);
-        self.gather(first, Element::new("g").with("data-part", name));
+        self.group_from(first, Element::new("g").with("data-part", name));
     }
 
     fn find_free_area(&self, candidates: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
@@ -130,17 +130,17 @@ impl Deref for Canvas {
     type Target = SvgBuilder;
 
     fn deref(&self) -> &SvgBuilder {
-        &self.pen
+        &self.svg
     }
 }
 
 impl DerefMut for Canvas {
     fn deref_mut(&mut self) -> &mut SvgBuilder {
-        &mut self.pen
+        &mut self.svg
     }
 }
 
-/*>>text_style*/ fn kind(font: Font, colour: Colour) -> TextStyle {
+fn text_style(font: Font, colour: Colour) -> TextStyle {
     TextStyle { bold: font.bold, ..TextStyle::new(font.size, colour) }
 }
 

@@ -29,10 +29,10 @@ pub struct Caption {
 }
 
 /// Builds the caption of a recording. A violation that the recording itself reports becomes the headline, and the headline of `history_caption` then becomes one of the facts.
-/*>>from_recording*/ pub(crate) fn of_recording(recording: &Recording, history_caption: Option<Caption>, language: Language) -> Caption {
+pub(crate) fn from_recording(recording: &Recording, history_caption: Option<Caption>, language: Language) -> Caption {
     let mut caption = match (&recording.broken, history_caption) {
         (Some(violation), history_caption) => {
-            let time = TimeFormat::of(recording, language).moment(violation.at);
+            let time = TimeFormat::for_recording(recording, language).timestamp(violation.at);
             let summary = translate!(language, "The violation occurs at {time}.", "性质在 {time} 被违反。");
             let (reasons, facts) = history_caption.map_or_else(Default::default, |caption| {
                 (caption.reasons, [caption.headline].into_iter().chain(caption.facts).collect::<Vec<_>>())
@@ -41,7 +41,7 @@ pub struct Caption {
                 .into_iter()
                 .chain((!recording.lanes.is_empty()).then(|| message_summary(recording, language)))
                 .collect();
-            Caption { holds: Some(false), headline: violation.text.of(language).to_owned(), summary, reasons, facts }
+            Caption { holds: Some(false), headline: violation.text.get(language).to_owned(), summary, reasons, facts }
         }
         (None, Some(caption)) => caption,
         (None, None) if recording.lanes.is_empty() => Caption {
@@ -60,17 +60,17 @@ pub struct Caption {
             Caption { headline: message_summary(recording, language), summary, ..Caption::default() }
         }
     };
-    caption.facts.splice(0..0, recording.facts.iter().map(|fact| fact.of(language).to_owned()));
+    caption.facts.splice(0..0, recording.facts.iter().map(|fact| fact.get(language).to_owned()));
     caption
 }
 
 /// Builds the caption for the verdict on a history.
-/*>>from_verdict*/ pub(crate) fn of_verdict(labels: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
+pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
     let language = labels.language;
     let consistency = criterion.consistency();
     let (name, sentence) = definition_of(criterion);
-    let name = name.of(language);
-    let adjective = criterion.words().1;
+    let name = name.get(language);
+    let adjective = criterion.name_and_adjective().1;
     // Most models have an adjective in English; the others are satisfied or violated.
     let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !adjective.ends_with("memory");
     let negation = if has_adjective {
@@ -80,7 +80,7 @@ pub struct Caption {
     };
     let negation =
         if consistency == Consistency::Fencing { translate!(language, "Not fenced", "防护失效") } else { negation };
-    let mut caption = Caption { summary: sentence.of(language).to_owned(), ..Caption::default() };
+    let mut caption = Caption { summary: sentence.get(language).to_owned(), ..Caption::default() };
     let mut cause = None;
     if let Some(mismatch) = &verdict.misfit {
         cause = Some(mismatch::headline(labels, mismatch));
@@ -155,8 +155,10 @@ fn operation_summary(labels: &Labels) -> String {
     let clients = history.clients.len();
     let operations_text = count(operations, "operation");
     let clients_text = count(clients, "client");
-    let mut sentence = translate!(language, "{operations_text} of {clients_text}", "{clients} 个客户端，{operations} 个操作");
-    let count_with_outcome = |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
+    let mut sentence =
+        translate!(language, "{operations_text} of {clients_text}", "{clients} 个客户端，{operations} 个操作");
+    let count_with_outcome =
+        |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
     if let failed @ 1.. = count_with_outcome(Outcome::Failed) {
         sentence += &translate!(language, ", {failed} failed", "，{failed} 个失败");
     }

@@ -9,7 +9,7 @@ use crate::{Caption, Chance, Drawing, Language, Options, Scale, Stop};
 use switchyard_text::{shortened, translate};
 
 /// The number of points above which a curve is thinned out for drawing.
-/*>>POINTS_MAX*/ const MOMENTS_MAX: usize = 200;
+const POINTS_MAX: usize = 200;
 /// The maximum number of causes listed for one point.
 const CAUSES_MAX: usize = 6;
 const TOP: f64 = 28.0;
@@ -31,7 +31,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let mut curve: Vec<_> = curve.iter().filter(|estimate| estimate.samples > 0).cloned().collect();
     curve.sort_by_key(|estimate| estimate.at);
     let turning_point = point_of_no_return(&curve);
-    let caption = caption(&curve, turning_point, time_format);
+    let caption = build_caption(&curve, turning_point, time_format);
     let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
         return frame::finish(Picture::empty(options, &caption.headline), &caption, options);
     };
@@ -44,14 +44,15 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         canvas.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
         canvas.text((axis.left - 8.0 - font.width(label), y), font, Colour::Soft, label);
     }
-    let stride = curve.len().div_ceil(MOMENTS_MAX);
-    let is_shown = |index: usize| index.is_multiple_of(stride) || index + 1 == curve.len() || Some(index) == turning_point;
+    let stride = curve.len().div_ceil(POINTS_MAX);
+    let is_shown =
+        |index: usize| index.is_multiple_of(stride) || index + 1 == curve.len() || Some(index) == turning_point;
     let shown: Vec<_> = (0..curve.len()).filter(|&index| is_shown(index)).collect();
     let points: Vec<_> = shown.iter().map(|&index| point(&curve[index])).collect();
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
     canvas.polyline(&outline, Style::fill(Colour::Accent).opacity(0.12));
     if let Some(turning_point) = turning_point {
-        canvas.part("line", |canvas| draw_turning_point(canvas, &curve[turning_point], &axis, time_format));
+        canvas.named_group("line", |canvas| draw_turning_point(canvas, &curve[turning_point], &axis, time_format));
     }
     canvas.polyline(&points, Style::line(Colour::Accent, 2.0));
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
@@ -59,12 +60,15 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         let estimate = &curve[index];
         let note = (Some(index) == turning_point).then(|| turning_point_name(estimate, language));
         let note = note.map(|name| translate!(language, "This is the {name}.", "这里是{name}。"));
-        let sentence =
-            language.paragraph([odds(estimate, time_format), causes_sentence(estimate, language), note.unwrap_or_default()]);
+        let sentence = language.paragraph([
+            odds_sentence(estimate, time_format),
+            causes_sentence(estimate, language),
+            note.unwrap_or_default(),
+        ]);
         let stop = Stop { id, row: 0, at: estimate.at, sentence };
         let (colour, radius) = if Some(index) == turning_point { (Colour::Bad, 5.0) } else { (Colour::Accent, radius) };
         let fill = if estimate.causes.is_empty() { Colour::Panel } else { colour };
-        canvas.stop(&stop, |canvas| canvas.circle(point(estimate), radius, Style::fill(fill).edge(colour, 1.5)));
+        canvas.focus_group(&stop, |canvas| canvas.circle(point(estimate), radius, Style::fill(fill).edge(colour, 1.5)));
         stop
     };
     let stops = shown.iter().enumerate().map(stop).collect();
@@ -74,7 +78,11 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         "Height: the share of the futures sampled from that moment that go wrong. Filled dot: something happened since the dot before.",
         "高度：从该时刻抽样的后续运行中出错的比例。实心点：自上一个点以来有事件发生。"
     )];
-    frame::finish(Picture { pen: canvas, height: BOTTOM + 28.0, stops, window: full_range, whole: full_range, legend }, &caption, options)
+    frame::finish(
+        Picture { canvas, height: BOTTOM + 28.0, stops, window: full_range, full_range, legend },
+        &caption,
+        options,
+    )
 }
 
 fn draw_turning_point(canvas: &mut Canvas, estimate: &Chance, axis: &Axis, time_format: TimeFormat) {
@@ -96,7 +104,7 @@ fn turning_point_name(estimate: &Chance, language: Language) -> String {
     }
 }
 
-/*>>build_caption*/ fn caption(curve: &[Chance], turning_point: Option<usize>, time_format: TimeFormat) -> Caption {
+fn build_caption(curve: &[Chance], turning_point: Option<usize>, time_format: TimeFormat) -> Caption {
     let language = time_format.language;
     let Some(turning_point) = turning_point else {
         let headline = if curve.is_empty() {
@@ -107,7 +115,7 @@ fn turning_point_name(estimate: &Chance, language: Language) -> String {
         return Caption { headline, ..Caption::default() };
     };
     let estimate = &curve[turning_point];
-    let time = time_format.moment(curve[turning_point].at);
+    let time = time_format.timestamp(curve[turning_point].at);
     let headline = if is_certain(estimate) {
         translate!(
             language,
@@ -117,15 +125,15 @@ fn turning_point_name(estimate: &Chance, language: Language) -> String {
     } else {
         translate!(language, "The probability rises most just before {time}.", "出错的概率在 {time} 之前升幅最大。")
     };
-    let before = turning_point.checked_sub(1).map(|before| odds(&curve[before], time_format));
-    let summary = language.paragraph(before.into_iter().chain([odds(estimate, time_format)]));
+    let before = turning_point.checked_sub(1).map(|before| odds_sentence(&curve[before], time_format));
+    let summary = language.paragraph(before.into_iter().chain([odds_sentence(estimate, time_format)]));
     let question = translate!(language, "What happened in between?", "其间发生了什么？");
     let reasons = Vec::from_iter((!estimate.causes.is_empty()).then(|| (question, causes(estimate, language))));
     Caption { headline, summary, reasons, ..Caption::default() }
 }
 
-/*>>odds_sentence*/ fn odds(estimate: &Chance, time_format: TimeFormat) -> String {
-    let time = time_format.moment(estimate.at);
+fn odds_sentence(estimate: &Chance, time_format: TimeFormat) -> String {
+    let time = time_format.timestamp(estimate.at);
     let hits = estimate.hits.min(estimate.samples);
     let samples = estimate.samples;
     translate!(
@@ -149,7 +157,7 @@ fn causes(estimate: &Chance, language: Language) -> String {
         .causes
         .iter()
         .take(CAUSES_MAX)
-        .map(|cause| shortened(cause.of(language).trim_end_matches(['.', '。']), 200));
+        .map(|cause| shortened(cause.get(language).trim_end_matches(['.', '。']), 200));
     let omitted = estimate.causes.len().saturating_sub(CAUSES_MAX);
     let listed: Vec<_> =
         listed.chain((omitted > 0).then(|| translate!(language, "and {omitted} more", "另有 {omitted} 件"))).collect();

@@ -12,11 +12,11 @@ const ITEMS_MAX: usize = 16;
 
 /// A picture without its frame.
 pub(crate) struct Picture {
-    /*>>canvas*/ pub pen: Canvas,
+    pub canvas: Canvas,
     pub height: f64,
     pub stops: Vec<Stop>,
     pub window: (i64, i64),
-    /*>>full_range*/ pub whole: (i64, i64),
+    pub full_range: (i64, i64),
     /// The sentences of the legend.
     pub legend: Vec<String>,
 }
@@ -26,7 +26,7 @@ impl Picture {
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut canvas = new_canvas(options);
         let height = paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence) + 12.0;
-        Self { pen: canvas, height, stops: Vec::new(), window: (0, 0), whole: (0, 0), legend: Vec::new() }
+        Self { canvas, height, stops: Vec::new(), window: (0, 0), full_range: (0, 0), legend: Vec::new() }
     }
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> 
     let width = width(options);
     let title = escaped(&caption.headline);
     let (height, attributes, content) = if options.theme == Theme::Page {
-        (picture.height, format!(r#" aria-label="{title}""#), picture.pen.written())
+        (picture.height, format!(r#" aria-label="{title}""#), picture.canvas.into_xml())
     } else {
         let mut canvas = new_canvas(options);
         let y = paragraph(
@@ -57,9 +57,9 @@ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> 
         background.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Style::fill(Colour::Ground));
         let reasons = caption.reasons.iter().flat_map(|(question, answer)| [question.clone(), answer.clone()]);
         let description = escaped(&options.language.paragraph([caption.summary.clone()].into_iter().chain(reasons)));
-        let background = background.written();
-        let caption_xml = canvas.written();
-        let picture_xml = picture.pen.written();
+        let background = background.into_xml();
+        let caption_xml = canvas.into_xml();
+        let picture_xml = picture.canvas.into_xml();
         let top = number(top);
         let content = format!(
             "<title>{title}</title>\n<desc>{description}</desc>\n{background}\n<g transform=\"translate({MARGIN} 0)\">{caption_xml}</g>\n\
@@ -74,7 +74,7 @@ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> 
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" lang=\"{language}\" font-family=\"{FONT_FAMILY}\"{attributes}>\n{content}\n</svg>\n"
     );
-    Drawing { svg, stops: picture.stops, window: picture.window, whole: picture.whole, legend }
+    Drawing { svg, stops: picture.stops, window: picture.window, whole: picture.full_range, legend }
 }
 
 fn width(options: &Options) -> f64 {
@@ -88,7 +88,8 @@ fn footer(canvas: &mut Canvas, mut y: f64, caption: &Caption, legend: &str, lang
     let reasons = &caption.reasons[..caption.reasons.len().min(ITEMS_MAX)];
     let column = reasons.iter().map(|(question, _)| question_font.width(question) + 16.0).fold(0.0, f64::max);
     let width = canvas.width;
-    let draw_rule = |canvas: &mut Canvas, y: f64| canvas.polyline(&[(0.0, y), (width, y)], Style::line(Colour::Line, 1.0));
+    let draw_rule =
+        |canvas: &mut Canvas, y: f64| canvas.polyline(&[(0.0, y), (width, y)], Style::line(Colour::Line, 1.0));
     for (question, answer) in reasons {
         draw_rule(canvas, y);
         let below = paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);

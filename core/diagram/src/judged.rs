@@ -29,14 +29,14 @@ impl Judged {
     /// # Errors
     /// Returns an error if the model is not defined for some operation, located at the first such operation.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
-        Self::under(recording, consistency.map(Criterion::Plain))
+        Self::with_criterion(recording, consistency.map(Criterion::Plain))
     }
 
     /// Checks the recording's history like [`Self::new`], against any model in [`Criterion::all`].
     ///
     /// # Errors
     /// Returns an error if the model is not defined for some operation, like [`Self::new`].
-    /*>>with_criterion*/ pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
+    pub fn with_criterion(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
             let index = HistoryIndex::default();
             return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, explained: None });
@@ -65,21 +65,31 @@ impl Judged {
         })
     }
 
+    /// The older name of [`Self::with_criterion`].
+    pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
+        Self::with_criterion(recording, criterion)
+    }
+
     /// Returns the exact model that was checked, which [`Self::consistency`] approximates, or `None` if there is no history.
     pub fn criterion(&self) -> Option<Criterion> {
         self.criterion
     }
 
     /// Returns the explanation of the verdict in `language`.
-    /*>>caption*/ pub fn story(&self, language: Language) -> Caption {
+    pub fn caption(&self, language: Language) -> Caption {
         // Diverged replicas alone decide eventual consistency, so the history's verdict is then omitted.
         let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
         let history_caption =
             self.judged_history(language).zip(self.criterion).filter(|_| !has_diverged).map(|(judged, criterion)| {
-                let labels = Labels { keyed: self.index.keys.len() > 1, ..judged.words };
-                caption::of_verdict(&labels, criterion, judged.verdict)
+                let labels = Labels { shows_keys: self.index.keys.len() > 1, ..judged.labels };
+                caption::from_verdict(&labels, criterion, judged.verdict)
             });
-        caption::of_recording(&self.recording, history_caption, language)
+        caption::from_recording(&self.recording, history_caption, language)
+    }
+
+    /// The older name of [`Self::caption`].
+    pub fn story(&self, language: Language) -> Caption {
+        self.caption(language)
     }
 
     /// Returns the views that have something to show, the most informative first.
@@ -87,7 +97,8 @@ impl Judged {
         let Recording { marks, messages, spans, broken: violation, .. } = &self.recording;
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
         let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
-        let mut views: Vec<_> = views.into_iter().filter_map(|(view, has_content)| has_content.then_some(view)).collect();
+        let mut views: Vec<_> =
+            views.into_iter().filter_map(|(view, has_content)| has_content.then_some(view)).collect();
         if violation.is_some() && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No) {
             views.reverse();
         }
@@ -117,10 +128,15 @@ impl Judged {
             }
             (View::Messages, judged) => {
                 let cited = judged.map(|judged| judged.cited(&self.recording.lanes)).unwrap_or_default();
-                messages::draw(&self.recording, &cited, judged.map(|judged| judged.focus()).unwrap_or_default(), options)
+                messages::draw(
+                    &self.recording,
+                    &cited,
+                    judged.map(|judged| judged.focus()).unwrap_or_default(),
+                    options,
+                )
             }
         };
-        frame::finish(picture, &self.story(language), options)
+        frame::finish(picture, &self.caption(language), options)
     }
 
     /// Returns consecutive time ranges for [`Options::window`] that cover the whole view, each about as full as a picture can be.
@@ -135,7 +151,7 @@ impl Judged {
             }
             View::Messages => {
                 let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
-                (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE)
+                (starts.chain(spans.iter().map(|span| span.from)).collect(), messages::PAGE_SIZE)
             }
         };
         window::pages(starts, size, self.draw(options).whole)
@@ -146,7 +162,8 @@ impl Judged {
         let verdict = self.explained.as_ref()?;
         let consistency = self.consistency?;
         let shows_keys = self.index.keys.len() > 1 && labels::spans_keys(consistency);
-        let labels = Labels { history, clock: TimeFormat::of(&self.recording, language), language, keyed: shows_keys };
-        Some(JudgedHistory { words: labels, consistency, verdict, index: &self.index })
+        let labels =
+            Labels { history, time_format: TimeFormat::for_recording(&self.recording, language), language, shows_keys };
+        Some(JudgedHistory { labels, consistency, verdict, index: &self.index })
     }
 }

@@ -12,10 +12,10 @@ const ACCESSES_MAX: usize = 6;
 #[derive(Clone, Copy)]
 pub(crate) struct Labels<'h> {
     pub history: &'h History,
-    /*>>time_format*/ pub clock: TimeFormat,
+    pub time_format: TimeFormat,
     pub language: Language,
     /// Whether labels include the operation's key.
-    /*>>shows_keys*/ pub keyed: bool,
+    pub shows_keys: bool,
 }
 
 /// Returns whether `consistency` must be checked across all keys rather than one key at a time.
@@ -39,7 +39,7 @@ impl<'h> Labels<'h> {
     }
 
     /// Returns the name of `client` as a row heading.
-    /*>>row_heading*/ pub fn row(&self, client: usize) -> String {
+    pub fn row_heading(&self, client: usize) -> String {
         match &self.history.clients[client] {
             Value::Text(name) => shortened(name, 40),
             other => other.to_string(),
@@ -51,7 +51,7 @@ impl<'h> Labels<'h> {
         let client = self.operation(index).client;
         match &self.history.clients[client] {
             Value::Int(number) => translate!(self.language, "client {number}", "客户端 {number}"),
-            _ => self.row(client),
+            _ => self.row_heading(client),
         }
     }
 
@@ -72,7 +72,7 @@ impl<'h> Labels<'h> {
             return self.accesses(operation, accesses);
         }
         let verb = self.verb(operation);
-        let operand = self.object(index);
+        let operand = self.operand(index);
         let has_only_an_answer =
             matches!(operation.action, Action::Acquire | Action::Release) && operand == self.value(index);
         if operand.is_empty() {
@@ -85,10 +85,10 @@ impl<'h> Labels<'h> {
     }
 
     /// Returns the label of operation `index` without its verb.
-    /*>>operand*/ pub fn object(&self, index: usize) -> String {
+    pub fn operand(&self, index: usize) -> String {
         let operation = self.operation(index);
         let value = self.value(index);
-        if !self.keyed || operation.key == Value::Nil {
+        if !self.shows_keys || operation.key == Value::Nil {
             return value;
         }
         let key = key_name(&operation.key);

@@ -5,7 +5,7 @@
 //!
 //! let recording = read("A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50").unwrap();
 //! let judged = Judged::new(recording, None).unwrap();
-//! assert_eq!(judged.story(Language::En).headline, "Not linearizable: B reads 1 after A has written 2.");
+//! assert_eq!(judged.caption(Language::En).headline, "Not linearizable: B reads 1 after A has written 2.");
 //! assert_eq!(judged.draw(&Options::default()).stops.len(), 3);
 //! ```
 //!

@@ -18,7 +18,7 @@ use scene::{Columns, Scene};
 use switchyard_text::{shortened, translate};
 
 /// The number of events that one picture shows of a long recording.
-/*>>PAGE_SIZE*/ pub(crate) const PAGE: usize = 80;
+pub(crate) const PAGE_SIZE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
 /// The height above which a picture repeats the lane names at the bottom.
@@ -30,7 +30,7 @@ struct Diagram<'r> {
     columns: Columns,
     layout: Layout,
     arrows: Vec<Arrow>,
-    /*>>time_format*/ clock: TimeFormat,
+    time_format: TimeFormat,
 }
 
 /// Draws the diagram. `cited` holds the operations that the caption mentions, as marks, and `focus` holds their times.
@@ -40,11 +40,11 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
         return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
     };
-    let time_format = TimeFormat::of(recording, language);
+    let time_format = TimeFormat::for_recording(recording, language);
     let times = scene.messages.iter().map(|message| message.sent).chain(scene.marks.iter().map(|mark| mark.at));
     let times = times.chain(scene.spans.iter().flat_map(|span| [span.from, span.to])).chain([scene.window.1]);
     let left = times
-        .map(|time| TIME_FONT.width(&time_format.rough_tick(time, scene.window)))
+        .map(|time| TIME_FONT.width(&time_format.rounded_tick(time, scene.window)))
         .fold(12.0, f64::max)
         .min(canvas.width * 0.22)
         + 4.0;
@@ -53,7 +53,7 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     let top = draw_names(&mut canvas, columns, &names, 0.0);
     let layout = layout::lay_out(&scene, columns, top + 4.0, time_format);
     let arrows = arrows::arrows(&scene, &layout, columns);
-    let diagram = Diagram { recording, scene, columns, layout, arrows, clock: time_format };
+    let diagram = Diagram { recording, scene, columns, layout, arrows, time_format };
 
     let bottom = diagram.layout.bottom;
     diagram.draw_grid(&mut canvas, top);
@@ -61,8 +61,8 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     diagram.draw_labels(&mut canvas);
     let height = if bottom > SCREEN_HEIGHT { draw_names(&mut canvas, columns, &names, bottom) } else { bottom };
     let window = diagram.scene.window;
-    let full_range = diagram.scene.whole;
-    Picture { pen: canvas, height, stops, window, whole: full_range, legend: diagram.legend() }
+    let full_range = diagram.scene.full_range;
+    Picture { canvas, height, stops, window, full_range, legend: diagram.legend() }
 }
 
 /// Draws the lane names, alternating between two lines if they are wider than their columns. Returns the y coordinate below them.
@@ -73,7 +73,12 @@ fn draw_names(canvas: &mut Canvas, columns: Columns, names: &[String], y: f64) -
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
         let max_width = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (canvas.width - x)) - 1.0;
-        canvas.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Colour::Text, &font.cut(name, max_width));
+        canvas.centred_text(
+            (x, y + 11.0 + 16.0 * (column % lines) as f64),
+            font,
+            Colour::Text,
+            &font.truncate(name, max_width),
+        );
     }
     y + 6.0 + 16.0 * lines as f64
 }
@@ -82,9 +87,9 @@ impl Diagram<'_> {
     fn draw_grid(&self, canvas: &mut Canvas, top: f64) {
         let mut next_free_y = 0.0;
         let mut previous_tick = String::new();
-        let has_grid_lines = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
-        for &(time, y) in &self.layout.moments {
-            let tick = self.clock.rough_tick(time, self.scene.window);
+        let has_grid_lines = self.time_format.scale == Scale::Steps && self.layout.instants.len() <= 60;
+        for &(time, y) in &self.layout.instants {
+            let tick = self.time_format.rounded_tick(time, self.scene.window);
             if y >= next_free_y && tick != previous_tick && TIME_FONT.width(&tick) < self.columns.left {
                 let end = if has_grid_lines { canvas.width } else { self.columns.left };
                 canvas.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
@@ -114,11 +119,15 @@ impl Diagram<'_> {
         let (note_events, line_events): (Vec<_>, Vec<_>) =
             events.into_iter().zip(&stops).partition(|(event, _)| self.layout.notes.contains_key(event));
         for (event, stop) in line_events.into_iter().chain(note_events) {
-            canvas.stop(stop, |canvas| match event {
+            canvas.focus_group(stop, |canvas| match event {
                 Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(canvas),
-                Event::Mark(index) => notes::draw(canvas, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
-                Event::Begin(index) => notes::draw(canvas, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
-                Event::Broken => canvas.part("line", |canvas| self.draw_violation(canvas)),
+                Event::Mark(index) => {
+                    notes::draw(canvas, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0)
+                }
+                Event::Begin(index) => {
+                    notes::draw(canvas, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0)
+                }
+                Event::Violation => canvas.named_group("line", |canvas| self.draw_violation(canvas)),
                 Event::End(_) => {}
             });
         }
@@ -128,10 +137,10 @@ impl Diagram<'_> {
     /// Returns the lane and description of `event`, or `None` if it is not keyboard-focusable.
     fn describe(&self, event: Event) -> Option<(Option<usize>, String)> {
         let scene = &self.scene;
-        let time_format = self.clock;
-        let language = self.clock.language;
+        let time_format = self.time_format;
+        let language = self.time_format.language;
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
-        let short_text = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
+        let short_text = |text: &Text| shortened(text.get(language).trim_end_matches(['.', '。']), 300);
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
@@ -141,18 +150,20 @@ impl Diagram<'_> {
             }
             Event::Mark(index) => {
                 let mark = scene.marks[index];
-                let at = time_format.moment(mark.at);
+                let at = time_format.timestamp(mark.at);
                 let name = name(mark.lane);
                 let text = short_text(&mark.text);
                 Some((Some(mark.lane), translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
             }
             Event::Begin(index) => {
                 let span = scene.spans[index];
-                let from = time_format.moment(span.from);
-                let to = time_format.moment(span.to);
+                let from = time_format.timestamp(span.from);
+                let to = time_format.timestamp(span.to);
                 let name = name(span.lane);
                 let text = short_text(&span.text);
-                let duration = time_format.span_duration(span).map(|duration| translate!(language, ", {duration}", "，历时 {duration}"));
+                let duration = time_format
+                    .span_duration(span)
+                    .map(|duration| translate!(language, ", {duration}", "，历时 {duration}"));
                 let text = text + &duration.unwrap_or_default();
                 Some((
                     Some(span.lane),
@@ -160,30 +171,36 @@ impl Diagram<'_> {
                 ))
             }
             Event::End(_) => None,
-            Event::Broken => Some((None, self.recording.broken.as_ref()?.text.of(language).to_owned())),
+            Event::Violation => Some((None, self.recording.broken.as_ref()?.text.get(language).to_owned())),
         }
     }
 
     /// Draws the bar of a span, shifted slightly to the right if it begins within other spans on its lane.
     fn draw_span(&self, canvas: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
-        let enclosing = self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
+        let enclosing =
+            self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
         let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * enclosing.count().min(3) as f64;
-        let from = self.layout.heights[&Event::Begin(index)];
-        let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
+        let from = self.layout.event_y[&Event::Begin(index)];
+        let to = self.layout.event_y.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
         let area = Area::new(x - 4.0, from, 8.0, to - from);
-        let colour = Colour::of(span.tone);
+        let colour = Colour::for_severity(span.tone);
         canvas.rect(area, 1.0, Style::fill(Colour::Panel));
         canvas.rect(area, 1.0, Style::fill(colour).opacity(0.22));
         canvas.rect(area, 1.0, notes::outline(Style::default(), span.tone));
     }
 
     fn draw_violation(&self, canvas: &mut Canvas) {
-        let y = self.layout.heights[&Event::Broken];
-        let label = translate!(self.clock.language, "property violated here", "性质在此被违反");
+        let y = self.layout.event_y[&Event::Violation];
+        let label = translate!(self.time_format.language, "property violated here", "性质在此被违反");
         let width = canvas.width;
         canvas.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
-        canvas.tag(&[(f64::midpoint(self.columns.left, canvas.width), y + 11.0)], Font::bold(12.5), Colour::Bad, &label);
+        canvas.boxed_label(
+            &[(f64::midpoint(self.columns.left, canvas.width), y + 11.0)],
+            Font::bold(12.5),
+            Colour::Bad,
+            &label,
+        );
     }
 
     /// Labels the arrows. Delivered messages get the free space first.
@@ -201,10 +218,10 @@ impl Diagram<'_> {
 
     fn legend(&self) -> Vec<String> {
         let scene = &self.scene;
-        let language = self.clock.language;
+        let language = self.time_format.language;
         let undelivered = scene.undelivered_left_out;
         let others = scene.others_left_out;
-        let time = match self.clock.scale {
+        let time = match self.time_format.scale {
             Scale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
             _ => translate!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),
         };
@@ -221,10 +238,11 @@ impl Diagram<'_> {
             (!scene.spans.is_empty()).then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
         );
         let severities = || scene.marks.iter().map(|mark| mark.tone).chain(scene.spans.iter().map(|span| span.tone));
-        let used =
-            [Severity::Good, Severity::Fault, Severity::Bad].into_iter().filter(|severity| severities().any(|shown| shown == *severity));
-        legend.extend(used.map(|severity| notes::meaning(severity, language)));
-        legend.push(window::describe(self.clock, scene.window, scene.whole));
+        let used = [Severity::Good, Severity::Fault, Severity::Bad]
+            .into_iter()
+            .filter(|severity| severities().any(|shown| shown == *severity));
+        legend.extend(used.map(|severity| notes::legend_entry(severity, language)));
+        legend.push(window::describe(self.time_format, scene.window, scene.full_range));
         if undelivered > 0 {
             legend.push(translate!(
                 language,

@@ -33,7 +33,7 @@ use switchyard_text::translate;
 /// A history with its consistency verdict and the data derived for drawing it.
 #[derive(Clone, Copy)]
 pub(crate) struct JudgedHistory<'h> {
-    /*>>labels*/ pub words: Labels<'h>,
+    pub labels: Labels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
     pub index: &'h HistoryIndex,
@@ -55,20 +55,24 @@ impl<'h> JudgedHistory<'h> {
     /// Returns the times that should be visible: the calls of the operations that the caption mentions, followed by the response that violates the model.
     pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
-        let mentioned = || self.index.witnesses.iter().chain(&self.index.culprits).map(|&index| self.words.operation(index));
+        let mentioned =
+            || self.index.witnesses.iter().chain(&self.index.culprits).map(|&index| self.labels.operation(index));
         let is_cycle = self.index.links.len() > 1 && self.consistency != Consistency::Fencing;
-        let last =
-            mentioned().map(scene::end).max().filter(|_| is_cycle).unwrap_or(scene::end(self.words.operation(culprit)));
+        let last = mentioned()
+            .map(scene::end_time)
+            .max()
+            .filter(|_| is_cycle)
+            .unwrap_or(scene::end_time(self.labels.operation(culprit)));
         mentioned().map(|operation| operation.called).chain([last]).collect()
     }
 
     /// Returns a mark for each operation that the caption mentions, at its response time on the lane named after its client.
     pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
-        let labels = Labels { keyed: self.index.keys.len() > 1, ..self.words };
+        let labels = Labels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
-            let client = labels.row(labels.operation(operation).client);
+            let client = labels.row_heading(labels.operation(operation).client);
             let severity = if self.index.culprits.contains(&operation) { Severity::Bad } else { Severity::Plain };
-            let at = scene::end(labels.operation(operation));
+            let at = scene::end_time(labels.operation(operation));
             let text = Text::untranslated(labels.label(operation));
             Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone: severity })
         };
@@ -79,7 +83,7 @@ impl<'h> JudgedHistory<'h> {
     fn band_name(&self, key: Option<&Value>) -> String {
         match key {
             _ if self.verdict.order.is_empty() => String::new(),
-            Some(Value::Nil) => translate!(self.words.language, "value", "值"),
+            Some(Value::Nil) => translate!(self.labels.language, "value", "值"),
             key => key.map(key_name).unwrap_or_default(),
         }
     }
@@ -94,36 +98,48 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     let left = scene.axis.left;
     let right = scene.axis.right;
     let bottom = layout.bottom + if band.is_empty() { 0.0 } else { 32.0 };
-    let violation_time = scene.line.filter(|violation_time| *violation_time <= scene.window.1);
+    let violation_time = scene.violation_time.filter(|violation_time| *violation_time <= scene.window.1);
     let end = violation_time.map_or(right, |violation_time| scene.axis.x(violation_time));
 
-    canvas.rect(Area::new(end, layout.top, right - end, bottom - layout.top), 0.0, Style::fill(Colour::Text).opacity(0.06));
+    canvas.rect(
+        Area::new(end, layout.top, right - end, bottom - layout.top),
+        0.0,
+        Style::fill(Colour::Text).opacity(0.06),
+    );
     for (&client, &y) in scene.rows.iter().zip(&layout.rows) {
         canvas.polyline(&[(left, y), (right, y)], Style::line(Colour::Line, 1.0));
-        canvas.text((0.0, y), ROW_FONT, Colour::Text, &ROW_FONT.cut(&judged.words.row(client), left - 8.0));
+        canvas.text(
+            (0.0, y),
+            ROW_FONT,
+            Colour::Text,
+            &ROW_FONT.truncate(&judged.labels.row_heading(client), left - 8.0),
+        );
     }
     if !band.is_empty() {
         draw_guide_lines(&mut canvas, judged, &scene, &layout);
         let area = Area::new(left, layout.bottom + 2.0, end - left, 28.0);
-        canvas.part("band", |canvas| order::draw_band(canvas, &band, &judged.band_name(scene.key), area));
+        canvas.named_group("band", |canvas| order::draw_band(canvas, &band, &judged.band_name(scene.key), area));
     }
     let faults = faults::faults(recording, judged, &scene);
-    let fault_stops: Vec<_> = faults.iter().zip(scene.bars.len()..).map(|(fault, id)| fault.stop(judged, &scene, id)).collect();
+    let fault_stops: Vec<_> =
+        faults.iter().zip(scene.bars.len()..).map(|(fault, id)| fault.stop(judged, &scene, id)).collect();
     for (fault, stop) in faults.iter().zip(&fault_stops) {
-        canvas.stop(stop, |canvas| fault.draw_line(canvas, &scene, layout.rows[fault.row]));
+        canvas.focus_group(stop, |canvas| fault.draw_line(canvas, &scene, layout.rows[fault.row]));
     }
     let stops = [draw_bars(&mut canvas, judged, &scene, &layout, &colours), fault_stops].concat();
     let arrows = arrows::arrows(judged, &scene);
-    arrows.iter().for_each(|(curve, _)| canvas.part("arrow", |canvas| arrows::draw_line(canvas, *curve)));
+    arrows.iter().for_each(|(curve, _)| canvas.named_group("arrow", |canvas| arrows::draw_line(canvas, *curve)));
     if let Some(violation_time) = violation_time.filter(|violation_time| *violation_time >= scene.window.0) {
-        canvas.part("line", |canvas| draw_line(canvas, judged, (violation_time, end), (layout.top, bottom)));
+        canvas.named_group("line", |canvas| {
+            draw_violation_line(canvas, judged, (violation_time, end), (layout.top, bottom))
+        });
     }
-    canvas.part("order", |canvas| draw_points(canvas, &scene, &layout));
+    canvas.named_group("order", |canvas| draw_points(canvas, &scene, &layout));
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut canvas, *curve, label));
     draw_callouts(&mut canvas, judged, &scene, &layout);
     faults.iter().for_each(|fault| fault.draw_label(&mut canvas, judged, &scene, layout.rows[fault.row]));
     canvas.polyline(&[(left, bottom + 2.0), (right, bottom + 2.0)], Style::line(Colour::Line, 1.0));
-    scene.axis.draw(&mut canvas, judged.words.clock, bottom + 2.0);
+    scene.axis.draw(&mut canvas, judged.labels.time_format, bottom + 2.0);
 
     let mut legend = legend::shapes(judged, &scene, &layout);
     let language = options.language;
@@ -133,16 +149,25 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     legend.extend((!arrows.is_empty()).then(|| translate!(language, "Arrow: has to come before.", "箭头：必须先于。")));
     legend.extend((!faults.is_empty()).then(|| translate!(language, "Hatched line: a fault.", "竖纹线：故障。")));
     legend.extend(legend::omissions(judged, &scene));
-    Picture { pen: canvas, height: bottom + 26.0, stops, window: scene.window, whole: scene.whole, legend }
+    Picture { canvas, height: bottom + 26.0, stops, window: scene.window, full_range: scene.full_range, legend }
 }
 
-fn draw_bars(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout, colours: &[Colour]) -> Vec<Stop> {
+fn draw_bars(
+    canvas: &mut Canvas,
+    judged: &JudgedHistory,
+    scene: &Scene,
+    layout: &RowLayout,
+    colours: &[Colour],
+) -> Vec<Stop> {
     // Keyboard navigation visits the ordered operations first, then the violating ones, then the rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !judged.verdict.order.is_empty() {
         sequence.sort_by_key(|&bar| {
             let bar = &scene.bars[bar];
-            (bar.place.map_or(usize::MAX, |(number, _)| number), !judged.index.culprits.contains(&bar.operation))
+            (
+                bar.order_position.map_or(usize::MAX, |(number, _)| number),
+                !judged.index.culprits.contains(&bar.operation),
+            )
         });
     }
     let stop = |(id, bar_index): (usize, usize)| {
@@ -150,12 +175,15 @@ fn draw_bars(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout:
         let stop = Stop {
             id,
             row: bar.row,
-            at: judged.words.operation(bar.operation).called,
+            at: judged.labels.operation(bar.operation).called,
             sentence: bars::sentence(judged, bar),
         };
         let kind = bars::kind(judged, scene, bar);
-        let draw = |canvas: &mut Canvas| bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index]);
-        canvas.stop(&stop, |canvas| if kind == Kind::Culprit { canvas.part("culprit", draw) } else { draw(canvas) });
+        let draw =
+            |canvas: &mut Canvas| bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index]);
+        canvas.focus_group(&stop, |canvas| {
+            if kind == Kind::Culprit { canvas.named_group("culprit", draw) } else { draw(canvas) }
+        });
         stop
     };
     sequence.into_iter().enumerate().map(stop).collect()
@@ -165,9 +193,12 @@ fn draw_bars(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout:
 fn draw_guide_lines(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) {
     for point in &layout.points {
         let bar = &scene.bars[point.bar];
-        if layout.points.len() <= FEW_POINTS || bars::changes_state(judged.words.operation(bar.operation)) {
-            let style =
-                Style::line(Colour::Strong, 1.0).dash("2 3").opacity(if layout.points.len() <= FEW_POINTS { 1.0 } else { 0.5 });
+        if layout.points.len() <= FEW_POINTS || bars::changes_state(judged.labels.operation(bar.operation)) {
+            let style = Style::line(Colour::Strong, 1.0).dash("2 3").opacity(if layout.points.len() <= FEW_POINTS {
+                1.0
+            } else {
+                0.5
+            });
             canvas.polyline(&[(point.x, bar.area.bottom()), (point.x, layout.bottom + 2.0)], style);
         }
     }
@@ -184,7 +215,7 @@ fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
     }
     for point in &layout.points {
         let y = scene.bars[point.bar].area.bottom();
-        if layout.has_numbers && point.has_room {
+        if layout.has_numbers && point.number_fits {
             order::draw_number(canvas, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number)
         } else {
             canvas.circle((point.x, y + 1.0), 2.6, Style::fill(Colour::Text).edge(Colour::Panel, 0.8))
@@ -192,30 +223,38 @@ fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
     }
 }
 
-/*>>draw_violation_line*/ fn draw_line(canvas: &mut Canvas, judged: &JudgedHistory, (time, x): (i64, f64), (top, bottom): (f64, f64)) {
+fn draw_violation_line(canvas: &mut Canvas, judged: &JudgedHistory, (time, x): (i64, f64), (top, bottom): (f64, f64)) {
     let font = Font::bold(12.5);
-    let label = translate!(judged.words.language, "from here no order is left", "此后再无可行的顺序");
+    let label = translate!(judged.labels.language, "from here no order is left", "此后再无可行的顺序");
     canvas.polyline(&[(x, top - 4.0), (x, bottom + 6.0)], Style::line(Colour::Bad, 2.5));
     canvas.label(&[(x, top - 13.0)], font, Colour::Bad, &label);
-    canvas.label(&[(x, bottom + 15.0)], Font::bold(11.5), Colour::Bad, &judged.words.clock.tick(time));
+    canvas.label(&[(x, bottom + 15.0)], Font::bold(11.5), Colour::Bad, &judged.labels.time_format.tick(time));
 }
 
 fn draw_callouts(canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) {
     for bar in layout.callouts.iter().map(|&bar| &scene.bars[bar]) {
-        let label = bars::FONT.cut(&bars::label(judged, bar.operation), (canvas.width * 0.7).min(320.0));
+        let label = bars::FONT.truncate(&bars::label(judged, bar.operation), (canvas.width * 0.7).min(320.0));
         let half_width = bars::FONT.width(&label) / 2.0;
         let y = bar.area.y - 11.0;
         let middle = bar.area.middle().0;
         let right_aligned = bar.area.right() - half_width - 4.0;
         let left_aligned = bar.area.x + half_width;
         let (colour, candidates) = if judged.index.culprits.contains(&bar.operation) {
-            (Colour::Bad, if scene.line.is_some() { [right_aligned, middle, left_aligned] } else { [middle, right_aligned, left_aligned] })
+            (
+                Colour::Bad,
+                if scene.violation_time.is_some() {
+                    [right_aligned, middle, left_aligned]
+                } else {
+                    [middle, right_aligned, left_aligned]
+                },
+            )
         } else {
             (Colour::Text, [middle, right_aligned, left_aligned])
         };
         // Fall back to a shorter label if the full one would overlap another.
-        let short = bars::FONT.cut(&label, bar.area.width.max(half_width));
-        if [label, short].iter().any(|label| canvas.tag(&candidates.map(|x| (x, y)), bars::FONT, colour, label)) {
+        let short = bars::FONT.truncate(&label, bar.area.width.max(half_width));
+        if [label, short].iter().any(|label| canvas.boxed_label(&candidates.map(|x| (x, y)), bars::FONT, colour, label))
+        {
             canvas.polyline(&[(middle, y + 6.0), (middle, bar.area.y)], Style::line(colour, 1.5));
         }
     }

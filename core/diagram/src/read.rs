@@ -83,7 +83,7 @@ fn error(position: Place, message: impl Into<String>) -> Error {
 }
 
 /// Returns the line and column of the byte `offset` in a text that begins at `start`.
-/*>>position_at*/ fn place_in(text: &str, start: Place, offset: usize) -> Place {
+fn position_at(text: &str, start: Place, offset: usize) -> Place {
     let before = &text[..text.floor_char_boundary(offset)];
     match before.rsplit_once('\n') {
         Some((_, last)) => Place { line: start.line + before.matches('\n').count(), column: last.chars().count() + 1 },
@@ -96,7 +96,7 @@ fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
     let line_offset: usize = json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
     let message = cause.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
-    error(place_in(json, start, line_offset + cause.column().saturating_sub(1)), sanitised(message))
+    error(position_at(json, start, line_offset + cause.column().saturating_sub(1)), sanitised(message))
 }
 
 /// Trims and shortens text from an input file, and replaces its control characters by spaces.

@@ -13,7 +13,7 @@ pub(crate) struct TimeFormat {
 }
 
 impl TimeFormat {
-    /*>>for_recording*/ pub fn of(recording: &Recording, language: Language) -> Self {
+    pub fn for_recording(recording: &Recording, language: Language) -> Self {
         let decimals = recording.history.as_ref().map_or(0, |history| history.decimals);
         Self { scale: recording.scale, decimals, language }
     }
@@ -37,14 +37,14 @@ impl TimeFormat {
     }
 
     /// Formats `time` for an axis whose ticks are not round numbers, rounded to about a hundredth of `window` or finer.
-    /*>>rounded_tick*/ pub fn rough_tick(self, time: i64, window: (i64, i64)) -> String {
+    pub fn rounded_tick(self, time: i64, window: (i64, i64)) -> String {
         let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
         let is_integral = matches!(self.scale, Scale::Steps) || (self.scale == Scale::Plain && self.decimals == 0);
         self.tick(if is_integral { time } else { time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit) })
     }
 
     /// Formats `time` for a sentence, such as `83 ms`, `step 3` or `time 7`. Chinese sentences put spaces around it.
-    /*>>timestamp*/ pub fn moment(self, time: i64) -> String {
+    pub fn timestamp(self, time: i64) -> String {
         let tick = self.tick(time);
         match self.scale {
             Scale::Plain => translate!(self.language, "time {tick}", "时刻 {tick}"),
@@ -70,7 +70,7 @@ impl TimeFormat {
         let is_measured = self.scale == Scale::Nanoseconds && !span.text.en.ends_with(Span::NO_END);
         is_measured.then(|| match span.to.saturating_sub(span.from) {
             ..=0 => "0 ns".to_owned(),
-            length => self.rough_tick(length, (0, length)),
+            length => self.rounded_tick(length, (0, length)),
         })
     }
 }

@@ -10,16 +10,22 @@ const TAIL_MAX: usize = 20;
 #[derive(Clone, Copy)]
 pub(crate) struct WindowBudget {
     /// The maximum number of events of a recording that is shown in full.
-    /*>>show_all_max*/ pub whole: usize,
+    pub show_all_max: usize,
     /// The number of events shown of a longer recording.
-    /*>>page_size*/ pub part: usize,
+    pub page_size: usize,
     /// The maximum number of events in an explicitly requested window.
     pub max: usize,
 }
 
 impl WindowBudget {
     /// Chooses the time range to show. `starts` holds the events' start times in ascending order, and `focus` the important times. Unless a range is `requested`, the last time in `focus` is always included, and the others as far as the budget reaches back from it.
-    pub fn window(self, starts: &[i64], full_range: (i64, i64), focus: &[i64], requested: Option<(i64, i64)>) -> (i64, i64) {
+    pub fn window(
+        self,
+        starts: &[i64],
+        full_range: (i64, i64),
+        focus: &[i64],
+        requested: Option<(i64, i64)>,
+    ) -> (i64, i64) {
         let count_before = |time: i64| starts.partition_point(|start| *start < time);
         let count_up_to = |time: i64| starts.partition_point(|start| *start <= time);
         let time_range = |first: usize, end: usize| {
@@ -38,16 +44,17 @@ impl WindowBudget {
             };
         }
         let Some(&last) = focus.last() else {
-            return if starts.len() <= self.whole { full_range } else { time_range(0, self.part) };
+            return if starts.len() <= self.show_all_max { full_range } else { time_range(0, self.page_size) };
         };
         // Events after a violation do not explain it, so they must not fill most of the picture.
         let count_after = starts.len() - count_up_to(last);
-        if starts.len() <= self.whole && count_after <= TAIL_MAX.max(starts.len() * 2 / 5) {
+        if starts.len() <= self.show_all_max && count_after <= TAIL_MAX.max(starts.len() * 2 / 5) {
             return full_range;
         }
-        let end = (count_up_to(last) + self.part / 8).min(starts.len());
-        let within_reach = focus.iter().map(|&time| count_before(time)).filter(|first| first + self.whole >= end);
-        time_range(within_reach.fold(end.saturating_sub(self.part), usize::min), end)
+        let end = (count_up_to(last) + self.page_size / 8).min(starts.len());
+        let within_reach =
+            focus.iter().map(|&time| count_before(time)).filter(|first| first + self.show_all_max >= end);
+        time_range(within_reach.fold(end.saturating_sub(self.page_size), usize::min), end)
     }
 }
 
@@ -62,9 +69,9 @@ pub(crate) fn pages(mut starts: Vec<i64>, size: usize, full_range: (i64, i64)) -
 
 /// Returns a legend sentence about the visible time range, or an empty string if everything is shown.
 pub(crate) fn describe(time_format: TimeFormat, window: (i64, i64), full_range: (i64, i64)) -> String {
-    let from = time_format.moment(window.0);
-    let to = time_format.moment(window.1);
-    let end = time_format.moment(full_range.1);
+    let from = time_format.timestamp(window.0);
+    let to = time_format.timestamp(window.1);
+    let end = time_format.timestamp(full_range.1);
     if window == full_range {
         String::new()
     } else {

@@ -11,7 +11,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let metadata = String::from_utf8(Command::new(env::var("CARGO")?).args(arguments).output()?.stdout)?;
     for example in ["2pc.rs", "paxos.rs"] {
         let is_example_path = |text: &&str| text.contains("stateright-") && Path::new(text).ends_with(example);
-        let source = fs::read_to_string(metadata.split('"').find(is_example_path).ok_or("expected stateright's examples")?)?;
+        let source =
+            fs::read_to_string(metadata.split('"').find(is_example_path).ok_or("expected stateright's examples")?)?;
         let model =
             source.lines().filter(|line| !line.starts_with("//!")).take_while(|line| !line.contains("fn main("));
         fs::write(Path::new(&env::var("OUT_DIR")?).join(example), model.collect::<Vec<_>>().join("\n"))?;

@@ -90,7 +90,7 @@ struct Proposal {
 type Outbox = ArrayVec<[(u8, Message); SERVERS as usize]>;
 
 impl Paxos {
-    /*>>client_count*/ fn size(&self) -> u8 {
+    fn client_count(&self) -> u8 {
         self.clients.clamp(CLIENTS_MIN, CLIENTS_MAX)
     }
 
@@ -123,7 +123,7 @@ impl Model for Paxos {
 
     fn start(&self) -> State {
         let put = |client| Envelope { from: SERVERS + client, to: client, message: Message::Put(client) };
-        State { network: (0..self.size()).map(put).collect(), ..State::default() }
+        State { network: (0..self.client_count()).map(put).collect(), ..State::default() }
     }
 
     fn steps(&self, state: &State, steps: &mut Vec<Envelope>) {

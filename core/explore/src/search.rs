@@ -11,7 +11,7 @@ mod seen;
 use crate::{Expect, Finding, Limits, Model, PROPERTIES_MAX, Progress, Report, set_bits};
 use seen::Seen;
 use std::ops::Range;
-use tree::{Level, Node, Place, Tree};
+use tree::{Level, Node, Position, Tree};
 use worker::{Batch, Candidate, Expansion, Worker};
 
 const THREADS_MAX: usize = 64;
@@ -31,7 +31,9 @@ const BATCH_MAX: u64 = 8192;
 pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Report<M::Step> {
     let properties = model.properties();
     assert!(properties.len() <= PROPERTIES_MAX, "a model has at most {PROPERTIES_MAX} properties");
-    let property_mask = |expect| (0..properties.len()).filter(|index| properties[*index].expect == expect).map(|index| 1 << index).sum();
+    let property_mask = |expect| {
+        (0..properties.len()).filter(|index| properties[*index].expect == expect).map(|index| 1 << index).sum()
+    };
     let open = OpenProperties { always: property_mask(Expect::Always), sometimes: property_mask(Expect::Sometimes) };
     let start = Node::new(model, model.start(), property_mask(Expect::Eventually));
     let mut search = Search {
@@ -39,7 +41,7 @@ pub fn explore<M: Model>(model: &M, limits: &Limits, progress: &mut dyn FnMut(Pr
         limits,
         open,
         seen: Seen::new(),
-        distinct: (start.owed != 0).then(Seen::new),
+        distinct: (start.unmet != 0).then(Seen::new),
         tree: Tree::new(start.clone()),
         counts: Progress::default(),
         found: vec![None; properties.len()],
@@ -83,7 +85,7 @@ struct Search<'a, M: Model> {
     tree: Tree<M>,
     counts: Progress,
     /// The first node that proved or refuted each property.
-    found: Vec<Option<Place>>,
+    found: Vec<Option<Position>>,
     refuted: bool,
 }
 
@@ -95,7 +97,7 @@ impl<M: Model> Search<'_, M> {
             distinct.insert(fingerprint);
         }
         self.counts.states = 1;
-        self.settle(self.open.settled_by(self.model, &start.state), Place { depth: 0, index: 0 });
+        self.settle(self.open.settled_by(self.model, &start.state), Position { depth: 0, index: 0 });
     }
 
     fn run(&mut self, progress: &mut dyn FnMut(Progress) -> bool) -> Result<(), Stopped> {
@@ -108,7 +110,7 @@ impl<M: Model> Search<'_, M> {
             let outcome = self.expand_level(&mut workers, &mut level, progress);
             self.tree.push(level);
             outcome?;
-            self.tree.keep_if_narrow(self.model);
+            self.tree.cache_if_narrow(self.model);
         }
         Err(Stopped)
     }
@@ -132,7 +134,7 @@ impl<M: Model> Search<'_, M> {
             let batch = Batch { model: self.model, tree: &self.tree, seen: &self.seen, open: self.open };
             for Expansion { transitions, ends, candidates } in batch.expand(parents.clone(), workers) {
                 for (index, unmet) in ends {
-                    self.settle(unmet, Place { depth: self.tree.depth(), index });
+                    self.settle(unmet, Position { depth: self.tree.depth(), index });
                 }
                 if is_last {
                     has_more |= !candidates.is_empty();
@@ -159,7 +161,7 @@ impl<M: Model> Search<'_, M> {
             return Err(Stopped);
         }
         if self.seen.insert(key) {
-            let position = Place { depth: self.tree.depth() + 1, index: level.width() };
+            let position = Position { depth: self.tree.depth() + 1, index: level.width() };
             level.push(edge);
             self.settle(settles, position);
             if self.distinct.as_mut().is_none_or(|distinct| distinct.insert(fingerprint)) {
@@ -171,7 +173,7 @@ impl<M: Model> Search<'_, M> {
     }
 
     /// Records the node at `position` as the example or counterexample of each undecided property in the bitset `properties`.
-    fn settle(&mut self, properties: u64, position: Place) {
+    fn settle(&mut self, properties: u64, position: Position) {
         for index in set_bits(properties) {
             if self.found[index].is_none() {
                 self.found[index] = Some(position);

@@ -66,13 +66,13 @@ pub enum Step {
 
 impl TwoPhaseCommit {
     #[inline]
-    /*>>manager_count*/ fn size(&self) -> u8 {
+    fn manager_count(&self) -> u8 {
         self.managers.clamp(MANAGERS_MIN, MANAGERS_MAX)
     }
 
     #[inline]
-    /*>>all_managers*/ fn all(&self) -> u16 {
-        (1 << self.size()) - 1
+    fn all_managers(&self) -> u16 {
+        (1 << self.manager_count()) - 1
     }
 }
 
@@ -86,7 +86,7 @@ impl Model for TwoPhaseCommit {
 
     #[inline]
     fn steps(&self, state: &State, steps: &mut Vec<Step>) {
-        let members = |set: u16| crate::set_bits(u64::from(set & self.all())).map(|manager| manager as u8);
+        let members = |set: u16| crate::set_bits(u64::from(set & self.all_managers())).map(|manager| manager as u8);
         let working = !(state.voted | state.committed | state.aborted);
         steps.extend(members(working).map(Step::Prepare));
         steps.extend(members(working).map(Step::Refuse));
@@ -96,7 +96,7 @@ impl Model for TwoPhaseCommit {
             return;
         }
         steps.extend(members(state.voted & !state.counted).map(Step::Count));
-        if state.counted == self.all() || (self.hasty && state.counted != 0) {
+        if state.counted == self.all_managers() || (self.hasty && state.counted != 0) {
             steps.push(Step::Decide(Decision::Commit));
         }
         steps.push(Step::Decide(Decision::Abort));
@@ -125,7 +125,7 @@ impl Model for TwoPhaseCommit {
         let managers = if self.symmetry {
             // To ignore names, count the managers in each of the 12 local states, using 4 bits per count.
             let kind = |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
-            (0..self.size()).map(|manager| 1 << (4 * kind(manager))).sum()
+            (0..self.manager_count()).map(|manager| 1 << (4 * kind(manager))).sum()
         } else {
             sets.iter().fold(0, |bits, set| bits << MANAGERS_MAX | set)
         };
@@ -144,8 +144,8 @@ impl Model for TwoPhaseCommit {
     fn holds(&self, property: usize, state: &State) -> bool {
         match property {
             0 => state.committed == 0 || state.aborted == 0,
-            1 => state.committed == self.all(),
-            _ => state.aborted == self.all(),
+            1 => state.committed == self.all_managers(),
+            _ => state.aborted == self.all_managers(),
         }
     }
 }
@@ -153,7 +153,9 @@ impl Model for TwoPhaseCommit {
 /// The coordinator is the paper's transaction manager, `TM`, in lane 0.
 impl Describe for TwoPhaseCommit {
     fn lanes(&self) -> Vec<String> {
-        std::iter::once("TM".to_owned()).chain((1..=self.size()).map(|manager| format!("RM{manager}"))).collect()
+        std::iter::once("TM".to_owned())
+            .chain((1..=self.manager_count()).map(|manager| format!("RM{manager}")))
+            .collect()
     }
 
     fn tell(&self, _: &State, step: &Step) -> Description {
@@ -177,9 +179,17 @@ impl Describe for TwoPhaseCommit {
         };
         let sent = match *step {
             Step::Prepare(_) => vec![(0, "Prepared".to_owned())],
-            Step::Decide(decision) => (1..=usize::from(self.size())).map(|to| (to, format!("{decision:?}"))).collect(),
+            Step::Decide(decision) => {
+                (1..=usize::from(self.manager_count())).map(|to| (to, format!("{decision:?}"))).collect()
+            }
             _ => Vec::new(),
         };
-        Description { words: text, lane, received, sent, becomes: change.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
+        Description {
+            words: text,
+            lane,
+            received,
+            sent,
+            becomes: change.map(|(en, zh)| (en.to_owned(), zh.to_owned())),
+        }
     }
 }

@@ -123,7 +123,9 @@ impl<'t> Checker<'t> {
     ) -> Result<bool, Stop> {
         let is_after = |later: usize, earlier: usize| clocks[later][self.session_of[earlier]] as usize > earlier;
         let mut has_new_edge = false;
-        for (read, &(key, source)) in reads.flat_map(|read| self.traced.reads[read].iter().map(move |access| (read, access))) {
+        for (read, &(key, source)) in
+            reads.flat_map(|read| self.traced.reads[read].iter().map(move |access| (read, access)))
+        {
             work.spend(8 * self.writes[key].len())?;
             for writes in self.writes[key].values() {
                 let past = &writes[..writes.partition_point(|&write| is_after(read, write))];
@@ -152,7 +154,10 @@ impl<'t> Checker<'t> {
             clock[self.session_of[operation]] = operation as u32 + 1;
             for next in graph.successors(operation) {
                 work.spend(width / 4)?;
-                clocks[next].iter_mut().zip(&clock).for_each(|(successor_entry, entry)| *successor_entry = (*successor_entry).max(*entry));
+                clocks[next]
+                    .iter_mut()
+                    .zip(&clock)
+                    .for_each(|(successor_entry, entry)| *successor_entry = (*successor_entry).max(*entry));
             }
             clocks[operation] = clock;
         }

@@ -28,17 +28,24 @@ impl Criterion {
 
     /// Looks up a model by its name, or by its name in the Elle checker.
     pub fn named(name: &str) -> Option<Self> {
-        let name = if name == "strong-serializable" { Self::StrictSerializable.words().0 } else { name };
-        Self::all().find(|model| model.words().0 == name).or_else(|| Consistency::named(name).map(Self::Plain))
+        let name = if name == "strong-serializable" { Self::StrictSerializable.name_and_adjective().0 } else { name };
+        Self::all()
+            .find(|model| model.name_and_adjective().0 == name)
+            .or_else(|| Consistency::named(name).map(Self::Plain))
     }
 
     /// Returns the model's name, and the adjective for a history that satisfies it.
-    /*>>name_and_adjective*/ pub fn words(self) -> (&'static str, &'static str) {
+    pub fn name_and_adjective(self) -> (&'static str, &'static str) {
         match self {
-            Self::Plain(consistency) => consistency.words(),
+            Self::Plain(consistency) => consistency.name_and_adjective(),
             Self::ReadUncommitted => ("read-uncommitted", "read uncommitted"),
             Self::StrictSerializable => ("strict-serializable", "strictly serializable"),
         }
+    }
+
+    /// The older name of [`Self::name_and_adjective`].
+    pub fn words(self) -> (&'static str, &'static str) {
+        self.name_and_adjective()
     }
 
     /// Returns the closest [`Consistency`], whose verdicts are explained in the same way.

@@ -16,14 +16,16 @@ const ACCESSES_MAX: usize = 6;
 
 /// Describes `verdict` as lines of text: the result first, then the evidence.
 pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
-    describe_as(history, consistency, consistency.words().1, verdict)
+    describe_as(history, consistency, consistency.name_and_adjective().1, verdict)
 }
 
 /// Describes `verdict` like [`describe`], with a custom `adjective` for a history that satisfies the model, such as "strictly serializable".
 pub fn describe_as(history: &History, consistency: Consistency, adjective: &str, verdict: &Verdict) -> Vec<String> {
     let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
-    let describer = Describer { history, shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next) };
-    let capitalized: String = adjective.chars().take(1).flat_map(char::to_uppercase).chain(adjective.chars().skip(1)).collect();
+    let describer =
+        Describer { history, shares_lines: pairs.any(|(current, next)| current.line == next.line && current != next) };
+    let capitalized: String =
+        adjective.chars().take(1).flat_map(char::to_uppercase).chain(adjective.chars().skip(1)).collect();
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
         (Holds::Yes, _) => format!("{capitalized}."),
         (Holds::Unknown, _) => format!("Unknown whether the history is {adjective}."),
@@ -37,7 +39,8 @@ pub fn describe_as(history: &History, consistency: Consistency, adjective: &str,
     }];
     lines.push(describer.summary());
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
-    let mut paragraph = |new_lines: Vec<String>| lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines));
+    let mut paragraph =
+        |new_lines: Vec<String>| lines.extend((!new_lines.is_empty()).then(String::new).into_iter().chain(new_lines));
     paragraph(describer.order(verdict));
     paragraph(verdict.misfit.iter().flat_map(|mismatch| describer.mismatch(mismatch)).collect());
     verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
@@ -87,7 +90,9 @@ impl Describer<'_> {
         let count_text = pluralise(verdict.order.len(), "operation");
         let (hidden, head) = match verdict.holds {
             _ if length == 0 => return Vec::new(),
-            Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {count_text} explains every answer.")],
+            Holds::Yes if length > ORDER_MAX => {
+                return vec![format!("One order of {count_text} explains every answer.")];
+            }
             Holds::Yes => (0, "This order explains every answer:".to_owned()),
             _ if length > ORDER_MAX => {
                 (length - TAIL, format!("Up to there {count_text} have a valid order, which ends with:"))
@@ -106,7 +111,8 @@ impl Describer<'_> {
         }
         let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
         let digits = length.to_string().len();
-        let rows = rows.into_iter().map(|(position, name, state)| format!("  {position:>digits$}. {name:width$}  {state}"));
+        let rows =
+            rows.into_iter().map(|(position, name, state)| format!("  {position:>digits$}. {name:width$}  {state}"));
         [head].into_iter().chain(rows).collect()
     }
 

@@ -7,36 +7,36 @@ use std::collections::{BTreeMap, VecDeque};
 #[derive(Clone)]
 pub(crate) struct Graph {
     /// The outgoing edges of each node, as `(target, label)`.
-    /*>>outgoing*/ out: Vec<Vec<(usize, usize)>>,
+    outgoing: Vec<Vec<(usize, usize)>>,
 }
 
 impl Graph {
     pub(crate) fn new(nodes: usize) -> Self {
-        Self { out: vec![Vec::new(); nodes] }
+        Self { outgoing: vec![Vec::new(); nodes] }
     }
 
     pub(crate) fn add(&mut self, from: usize, to: usize, label: usize) {
-        self.out[from].push((to, label));
+        self.outgoing[from].push((to, label));
     }
 
     pub(crate) fn successors(&self, node: usize) -> impl Iterator<Item = usize> {
-        self.out[node].iter().map(|(to, _)| *to)
+        self.outgoing[node].iter().map(|(to, _)| *to)
     }
 
     /// Returns the nodes in decreasing order of depth-first finishing time. If the graph is acyclic, this is a topological order.
     pub(crate) fn reverse_postorder(&self) -> Vec<usize> {
-        let mut seen = vec![false; self.out.len()];
-        let mut finished = Vec::with_capacity(self.out.len());
+        let mut seen = vec![false; self.outgoing.len()];
+        let mut finished = Vec::with_capacity(self.outgoing.len());
         let mut stack = Vec::new();
-        for root in (0..self.out.len()).rev() {
+        for root in (0..self.outgoing.len()).rev() {
             if !std::mem::replace(&mut seen[root], true) {
-                stack.push((root, self.out[root].iter()));
+                stack.push((root, self.outgoing[root].iter()));
             }
             while let Some((node, edges)) = stack.last_mut() {
                 match edges.find(|(to, _)| !seen[*to]) {
                     Some(&(to, _)) => {
                         seen[to] = true;
-                        stack.push((to, self.out[to].iter()));
+                        stack.push((to, self.outgoing[to].iter()));
                     }
                     None => {
                         finished.push(*node);
@@ -51,11 +51,11 @@ impl Graph {
 
     /// Returns the strongly connected component of each node (Kosaraju's algorithm). No edge leads to a lower-numbered component.
     pub(crate) fn components(&self) -> Vec<usize> {
-        let mut reversed = Self::new(self.out.len());
+        let mut reversed = Self::new(self.outgoing.len());
         for (from, to) in self.edges().map(|(from, to, _)| (from, to)) {
             reversed.add(to, from, 0);
         }
-        let mut components = vec![usize::MAX; self.out.len()];
+        let mut components = vec![usize::MAX; self.outgoing.len()];
         let mut stack = Vec::new();
         for (component, root) in self.reverse_postorder().into_iter().enumerate() {
             stack.push(root);
@@ -71,7 +71,7 @@ impl Graph {
 
     /// Returns the edge labels of some cycle, which is the shortest one through its first edge.
     pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
-        work.spend(8 * (self.out.len() + self.edges().count()))?;
+        work.spend(8 * (self.outgoing.len() + self.edges().count()))?;
         let components = self.components();
         let Some((from, to, label)) = self.edges().find(|(from, to, _)| components[*from] == components[*to]) else {
             return Ok(None);
@@ -98,8 +98,8 @@ impl Graph {
                 path.reverse();
                 return Ok(Some(path));
             }
-            work.spend(8 + 4 * self.out[node].len())?;
-            for &(to, label) in &self.out[node] {
+            work.spend(8 + 4 * self.outgoing[node].len())?;
+            for &(to, label) in &self.outgoing[node] {
                 if to != start && components[to] <= components[goal] && !came_from.contains_key(&to) {
                     came_from.insert(to, (node, label));
                     queue.push_back(to);
@@ -110,6 +110,9 @@ impl Graph {
     }
 
     fn edges(&self) -> impl Iterator<Item = (usize, usize, usize)> {
-        self.out.iter().enumerate().flat_map(|(from, edges)| edges.iter().map(move |&(to, label)| (from, to, label)))
+        self.outgoing
+            .iter()
+            .enumerate()
+            .flat_map(|(from, edges)| edges.iter().map(move |&(to, label)| (from, to, label)))
     }
 }

@@ -119,7 +119,9 @@ impl History {
     /// Returns the value of `key` before the first write.
     pub fn initial_of(&self, key: &Value) -> &Value {
         match &self.initial {
-            Value::Map(keys) => keys.iter().find(|(candidate, _)| candidate == key).map_or(&Value::Nil, |(_, value)| value),
+            Value::Map(keys) => {
+                keys.iter().find(|(candidate, _)| candidate == key).map_or(&Value::Nil, |(_, value)| value)
+            }
             shared => shared,
         }
     }
@@ -199,15 +201,15 @@ impl std::error::Error for Error {}
 #[derive(Default)]
 pub(crate) struct NameInterner {
     numbers: BTreeMap<Value, usize>,
-    /*>>names*/ pub(crate) all: Vec<Value>,
+    pub(crate) names: Vec<Value>,
 }
 
 impl NameInterner {
     pub(crate) fn intern(&mut self, name: &Value) -> usize {
         self.numbers.get(name).copied().unwrap_or_else(|| {
-            self.numbers.insert(name.clone(), self.all.len());
-            self.all.push(name.clone());
-            self.all.len() - 1
+            self.numbers.insert(name.clone(), self.names.len());
+            self.names.push(name.clone());
+            self.names.len() - 1
         })
     }
 }

@@ -64,12 +64,17 @@ impl Consistency {
     }
 
     /// Returns the model's name, and the adjective for a history that satisfies it.
-    /*>>name_and_adjective*/ pub fn words(self) -> (&'static str, &'static str) {
+    pub fn name_and_adjective(self) -> (&'static str, &'static str) {
         if self == Self::EVENTUAL {
             return ("eventual", "eventually consistent");
         }
         let found = Self::ALL.iter().find(|(_, candidate, _)| *candidate == self);
         found.map_or(("session", "consistent with these session guarantees"), |(name, _, adjective)| (name, adjective))
+    }
+
+    /// The older name of [`Self::name_and_adjective`].
+    pub fn words(self) -> (&'static str, &'static str) {
+        self.name_and_adjective()
     }
 }
 
@@ -90,7 +95,9 @@ impl Question {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
         let consistency = if has_lists(history) {
             Consistency::Isolation(Isolation::Serializable)
-        } else if has(|operation| operation.action == Action::Acquire) && has(|operation| matches!(operation.action, Action::Write(_))) {
+        } else if has(|operation| operation.action == Action::Acquire)
+            && has(|operation| matches!(operation.action, Action::Write(_)))
+        {
             Consistency::Fencing
         } else {
             Consistency::Linearizable
@@ -106,7 +113,9 @@ impl Question {
 pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
-        Consistency::Linearizable if history.model == Model::Transactions => return strict(history, work),
+        Consistency::Linearizable if history.model == Model::Transactions => {
+            return check_strict_serializable(history, work);
+        }
         Consistency::Session([]) => {
             return Ok(Verdict::from_holds(if work.0 > 0 { Holds::Yes } else { Holds::Unknown }));
         }
@@ -145,10 +154,11 @@ pub(crate) fn has_lists(history: &History) -> bool {
 }
 
 /// Checks strict serializability. Cycle detection decides list-append histories of any length. The search places no restrictions on the written values, and explains a short history better.
-/*>>check_strict_serializable*/ fn strict(history: &History, work: Work) -> Result<Verdict, Error> {
+fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let is_short = history.operations.len() <= SEARCHED_MAX;
-    let by_cycles = || transactions::strictly_serializable(history, work).ok().filter(|verdict| verdict.holds != Holds::Unknown);
-    let can_use_cycles = shows_initial_versions(history);
+    let by_cycles =
+        || transactions::strictly_serializable(history, work).ok().filter(|verdict| verdict.holds != Holds::Unknown);
+    let can_use_cycles = has_distinct_initial_versions(history);
     let cycles = if can_use_cycles && (!is_short || has_lists(history)) { by_cycles() } else { None };
     let searched = match cycles {
         Some(cycles) if !is_short => return Ok(cycles),
@@ -156,14 +166,16 @@ pub(crate) fn has_lists(history: &History) -> bool {
         None => order::linearizable(history, work)?,
     };
     Ok(match (searched.holds, cycles) {
-        (Holds::Unknown, cycles) => cycles.or_else(|| (can_use_cycles && is_short).then(by_cycles)?).unwrap_or(searched),
+        (Holds::Unknown, cycles) => {
+            cycles.or_else(|| (can_use_cycles && is_short).then(by_cycles)?).unwrap_or(searched)
+        }
         (Holds::No, Some(cycles)) => Verdict { findings: cycles.findings, ..searched },
         _ => searched,
     })
 }
 
 /// Returns whether reads can distinguish a key's initial version from all its other versions, which cycle detection requires.
-/*>>has_distinct_initial_versions*/ fn shows_initial_versions(history: &History) -> bool {
+fn has_distinct_initial_versions(history: &History) -> bool {
     history.operations.iter().flat_map(Operation::accesses).all(|access| {
         let initial = history.initial_of(access.key());
         match access {

@@ -58,7 +58,7 @@ impl Model {
     }
 
     /// Returns whether this kind of object supports `action`.
-    /*>>supports*/ pub fn knows(self, action: &Action) -> bool {
+    pub fn supports(self, action: &Action) -> bool {
         use Action::{Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction, Write};
         match self {
             Self::Register => matches!(action, Read | Write(_) | Cas(..)),
@@ -69,6 +69,11 @@ impl Model {
             Self::Lock => matches!(action, Acquire | Release),
             Self::Transactions => matches!(action, Transaction(_)),
         }
+    }
+
+    /// The older name of [`Self::supports`].
+    pub fn knows(self, action: &Action) -> bool {
+        self.supports(action)
     }
 
     /// Applies `operation` to `state`. Returns `false` if the recorded response is inconsistent with `state`, which must then be discarded.
@@ -116,7 +121,7 @@ impl Model {
             (Action::Acquire, Value::Flag(held)) => succeeds(!std::mem::replace(held, true)),
             (Action::Release, Value::Flag(held)) => succeeds(std::mem::replace(held, false)),
             (Action::Transaction(accesses), Value::Map(keys)) => {
-                accesses.iter().all(|access| access_fits(keys, access) || answer.is_none())
+                accesses.iter().all(|access| apply_access(keys, access) || answer.is_none())
             }
             _ => false,
         }
@@ -162,7 +167,7 @@ fn push(state: &mut Value, item: &Value) {
     }
 }
 
-/*>>apply_access*/ fn access_fits(keys: &mut [(Value, Value)], access: &Access) -> bool {
+fn apply_access(keys: &mut [(Value, Value)], access: &Access) -> bool {
     let Ok(index) = keys.binary_search_by(|(key, _)| key.cmp(access.key())) else { return false };
     let state = &mut keys[index].1;
     match access {

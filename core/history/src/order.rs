@@ -20,7 +20,7 @@ use search::{DeadEnd, Search, SearchOutcome};
 use std::collections::BTreeMap;
 
 /// The work budget per operation that each key gets in the first round, which is enough for a search with little backtracking.
-/*>>FIRST_ROUND_WORK*/ const FIRST_ROUND: u64 = 64;
+const FIRST_ROUND_WORK: u64 = 64;
 
 /// The precedence relation that an order has to respect.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
     }
     let mut undecided: Vec<_> = keys.values().map(|indices| (&indices[..], None::<KeySearch>)).collect();
     let mut order = Vec::with_capacity(history.operations.len());
-    let mut work_per_operation = FIRST_ROUND;
+    let mut work_per_operation = FIRST_ROUND_WORK;
     let answered = |dead_end: &DeadEnd| history.operations[dead_end.operation].answered;
     while !undecided.is_empty() {
         let mut earliest: Option<DeadEnd> = None;
@@ -53,13 +53,19 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
             });
             match search.take_turn(&mut work, work_per_operation) {
                 Some(SearchOutcome::Found(found)) => order.extend(points(history, &found)),
-                Some(SearchOutcome::Stuck(dead_end)) => earliest = earliest.into_iter().chain([dead_end]).min_by_key(answered),
+                Some(SearchOutcome::Stuck(dead_end)) => {
+                    earliest = earliest.into_iter().chain([dead_end]).min_by_key(answered)
+                }
                 None => undecided.push((indices, Some(search))),
             }
         }
         if let Some(earliest) = earliest {
             let mismatch = Some(mismatch::explain(history, &earliest, OrderConstraints::RealTime));
-            return Ok(Verdict { order: points(history, &earliest.prefix), misfit: mismatch, ..Verdict::from_holds(Holds::No) });
+            return Ok(Verdict {
+                order: points(history, &earliest.prefix),
+                misfit: mismatch,
+                ..Verdict::from_holds(Holds::No)
+            });
         }
         if work.0 == 0 && !undecided.is_empty() {
             let blocker = undecided
@@ -91,7 +97,9 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
         match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
             .run(&mut work, Work(0))
         {
-            Some(SearchOutcome::Found(order)) => Verdict { order: untimed_points(&order), ..Verdict::from_holds(Holds::Yes) },
+            Some(SearchOutcome::Found(order)) => {
+                Verdict { order: untimed_points(&order), ..Verdict::from_holds(Holds::Yes) }
+            }
             Some(SearchOutcome::Stuck(dead_end)) => {
                 let mismatch = Some(mismatch::explain(history, &dead_end, OrderConstraints::ClientOrder));
                 Verdict { order: untimed_points(&dead_end.prefix), misfit: mismatch, ..Verdict::from_holds(Holds::No) }
@@ -105,7 +113,7 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
 fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
     let mut relevant = Vec::with_capacity(history.operations.len());
     for (index, operation) in history.operations.iter().enumerate() {
-        if !history.model.knows(&operation.action) {
+        if !history.model.supports(&operation.action) {
             let model = history.model.name();
             let name = operation.name;
             return Err(operation.place.error(format!("the model {model} cannot take this {name}")));

@@ -114,7 +114,8 @@ fn with_operations(history: History) -> Result<History, Error> {
 
 fn infer_model(operations: &[Operation]) -> Model {
     let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
-    let reads_a_number = |operation: &Operation| operation.action == Action::Read && matches!(operation.answer(), Some(Value::Int(_)));
+    let reads_a_number =
+        |operation: &Operation| operation.action == Action::Read && matches!(operation.answer(), Some(Value::Int(_)));
     let implied = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
         (Action::Transaction(_), _) => Some(Model::Transactions),
         (Action::Acquire | Action::Release, _) => Some(Model::Lock),

@@ -57,7 +57,7 @@ impl TracedHistory {
         }
         sessions.retain(|session| !session.is_empty());
         sessions.iter_mut().for_each(|session| session.reverse());
-        Ok(Self { sessions, written_keys, reads, key_count: keys.all.len(), thin_air })
+        Ok(Self { sessions, written_keys, reads, key_count: keys.names.len(), thin_air })
     }
 }
 

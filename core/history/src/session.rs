@@ -72,8 +72,15 @@ struct WriteSet {
 
 impl Checker<'_> {
     /// Returns the writes that `operation` implies: itself if `write_guarantee` is being checked, and the writes that it read if `read_guarantee` is.
-    fn implied_writes(&self, operation: usize, write_guarantee: Guarantee, read_guarantee: Guarantee) -> impl Iterator<Item = usize> {
-        let written = self.traced.written_keys[operation].filter(|_| self.guarantees.contains(&write_guarantee)).map(|_| operation);
+    fn implied_writes(
+        &self,
+        operation: usize,
+        write_guarantee: Guarantee,
+        read_guarantee: Guarantee,
+    ) -> impl Iterator<Item = usize> {
+        let written = self.traced.written_keys[operation]
+            .filter(|_| self.guarantees.contains(&write_guarantee))
+            .map(|_| operation);
         let reads = if self.guarantees.contains(&read_guarantee) { &self.traced.reads[operation][..] } else { &[] };
         written.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
     }

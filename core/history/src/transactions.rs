@@ -65,8 +65,13 @@ pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error>
     let versions = Versions::new(history, None)?;
     let (dependencies, searched) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
-    let is_order_partial = versions.is_order_partial || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
-    Ok(verdict(dependencies.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)), searched, is_order_partial))
+    let is_order_partial =
+        versions.is_order_partial || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
+    Ok(verdict(
+        dependencies.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)),
+        searched,
+        is_order_partial,
+    ))
 }
 
 fn search(
@@ -77,8 +82,9 @@ fn search(
 ) -> (Dependencies, Result<(), Exhausted>) {
     let mut dependencies = Dependencies::default();
     let mut work = with_pass_budget(history, work);
-    let searched =
-        dependencies.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut dependencies, level, &mut work));
+    let searched = dependencies
+        .collect(history, versions, &mut work)
+        .and_then(|()| cycles(history, &mut dependencies, level, &mut work));
     (dependencies, searched)
 }
 
@@ -102,7 +108,12 @@ fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_order_par
     verdict
 }
 
-fn cycles(history: &History, dependencies: &mut Dependencies, level: Isolation, work: &mut Work) -> Result<(), Exhausted> {
+fn cycles(
+    history: &History,
+    dependencies: &mut Dependencies,
+    level: Isolation,
+    work: &mut Work,
+) -> Result<(), Exhausted> {
     use Dependency::{Rw, Wr, Ww};
     let count = history.operations.len();
     let edges = &dependencies.edges;
@@ -113,7 +124,8 @@ fn cycles(history: &History, dependencies: &mut Dependencies, level: Isolation, 
         graph
     };
     let mut record = |anomaly, cycle: Option<Vec<usize>>| {
-        let cycle = cycle.map(|cycle| (anomaly, cycle.into_iter().map(|edge_index| edges[edge_index].clone()).collect()));
+        let cycle =
+            cycle.map(|cycle| (anomaly, cycle.into_iter().map(|edge_index| edges[edge_index].clone()).collect()));
         let is_found = cycle.is_some();
         dependencies.anomalies.extend(cycle);
         is_found
@@ -162,7 +174,8 @@ fn write_skew(edges: &[Edge], candidates: &[usize]) -> Option<Vec<usize>> {
         if recorded.len() < 2 && recorded.iter().all(|&other| edges[other].key != edge.key) {
             recorded.push(edge_index);
         }
-        let reverse_edge = between.get(&(edge.to, edge.from))?.iter().find(|&&reverse_edge| edges[reverse_edge].key != edge.key)?;
+        let reverse_edge =
+            between.get(&(edge.to, edge.from))?.iter().find(|&&reverse_edge| edges[reverse_edge].key != edge.key)?;
         Some(vec![*reverse_edge, edge_index])
     })
 }

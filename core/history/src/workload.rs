@@ -134,7 +134,7 @@ impl Options {
 
     /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that Elle uses.
     pub fn consistency_model(name: &str) -> Option<Criterion> {
-        Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.words().0))
+        Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.name_and_adjective().0))
     }
 }
 
@@ -153,5 +153,5 @@ pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report
         Workload::TxnRwRegister | Workload::TxnListAppend => txn::check(workload, &calls, options),
     };
     let availability = stats::check_availability(&calls, options.availability);
-    Report::of([("workload", result), ("stats", stats::check_counts(&calls)), ("availability", availability)])
+    Report::from_parts([("workload", result), ("stats", stats::check_counts(&calls)), ("availability", availability)])
 }

@@ -172,7 +172,10 @@ fn add_health_checks(services: &mut [Service], pairs: &[&Pair], files: &mut File
             if field(&pairs[other].node, "healthcheck").is_some() {
                 let error_node = field(&pair.node, "depends_on").and_then(|node| node.get(&name)).unwrap_or(&pair.node);
                 let message = format!("the healthcheck of {name} is disabled, so it never becomes healthy");
-                return Err(ReadError::at(error_node.mark, message).within(&name).within("depends_on").within(&pair.key));
+                return Err(ReadError::at(error_node.mark, message)
+                    .within(&name)
+                    .within("depends_on")
+                    .within(&pair.key));
             }
             assumed.insert(other);
         }

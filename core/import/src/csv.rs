@@ -95,9 +95,9 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
         for (task, class_index) in tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0) {
             task.class = Some(classes[usize::from(class_index)].clone());
         }
-        return Ok(vec![Source::written(classes.swap_remove(0), tasks)]);
+        return Ok(vec![Source::from_tasks(classes.swap_remove(0), tasks)]);
     }
-    let mut sources: Vec<_> = classes.into_iter().map(|class| Source::written(class, Vec::new())).collect();
+    let mut sources: Vec<_> = classes.into_iter().map(|class| Source::from_tasks(class, Vec::new())).collect();
     for (task, class_index) in tasks.into_iter().zip(class_indices) {
         sources[usize::from(class_index)].tasks.push(task);
     }

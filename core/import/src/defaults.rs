@@ -43,7 +43,11 @@ pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to
 /// Generates nodes on which every service can be scheduled. They have the labels that the services require, and enough capacity for the largest container and for all containers together.
 pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
     let machines = machines(services);
-    let min_capacity = RESOURCES.map(str::to_owned).into_iter().zip([min_capacity.cpu, min_capacity.memory, min_capacity.disk]).collect();
+    let min_capacity = RESOURCES
+        .map(str::to_owned)
+        .into_iter()
+        .zip([min_capacity.cpu, min_capacity.memory, min_capacity.disk])
+        .collect();
     let sizes = sizes(services, &machines, &min_capacity);
     let mut nodes: Vec<NodeSpec> = Vec::new();
     for machine in machines {

@@ -61,7 +61,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     let mut ignored = Ignored::default();
     let (arrows, note) = match arrows {
         Some(arrows) => (arrows, None),
-        None => arrows::of(&graph)?,
+        None => arrows::detect(&graph)?,
     };
     if arrows == Arrows::DependsOn {
         reverse_edges(&mut graph);
@@ -78,7 +78,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     for (vertex, name) in graph.vertices.iter().zip(&names) {
         let (class, task) = task(vertex, name, &names, &mut ignored)?;
         let index = sources.iter().position(|source| source.class == class).unwrap_or_else(|| {
-            sources.push(Source::written(class, Vec::new()));
+            sources.push(Source::from_tasks(class, Vec::new()));
             sources.len() - 1
         });
         if index == CLASSES_MAX {
@@ -137,7 +137,10 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
         Some((value, mark)) => value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?,
     };
     let amount = |key: &str| {
-        attribute(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|error: ReadError| error.within(key))
+        attribute(key)
+            .map(|(value, mark)| number(value, *mark))
+            .transpose()
+            .map_err(|error: ReadError| error.within(key))
     };
     for key in vertex.attributes.keys() {
         let used =

@@ -26,7 +26,7 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
 /// Returns the position (0 or 1) that is zero in most byte pairs, provided that the other position is never zero.
 fn zero_byte_parity(bytes: &[u8]) -> Option<usize> {
     const SAMPLE_BYTES: usize = 4_000;
-let pairs = bytes.len().min(SAMPLE_BYTES) / 2;
+    let pairs = bytes.len().min(SAMPLE_BYTES) / 2;
     let zeros = |half: usize| (0..pairs).filter(|pair| bytes[2 * pair + half] == 0).count();
     (0..2).find(|half| zeros(*half) > pairs / 2 && zeros(1 - half) == 0)
 }

@@ -46,7 +46,8 @@ impl<'a> Incoming<'a> {
 
     /// Returns whether the file begins like the output of [`Scenario::to_yaml`].
     pub fn is_written_scenario(&self) -> bool {
-        let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|version| version.trim().parse() == Ok(VERSION));
+        let is_version =
+            |line: &str| line.strip_prefix("version:").is_some_and(|version| version.trim().parse() == Ok(VERSION));
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
     }
 
@@ -79,7 +80,7 @@ impl<'a> Incoming<'a> {
         Lines {
             input: Box::new(Cursor::new(self.head).chain(self.rest)),
             block: String::new(),
-            read: 0,
+            consumed: 0,
             lines_before: 0,
         }
     }
@@ -121,7 +122,7 @@ pub(super) struct Lines<'a> {
     input: Box<dyn BufRead + 'a>,
     block: String,
     /// The number of bytes of `block` that have been consumed.
-    /*>>consumed*/ read: usize,
+    consumed: usize,
     /// The number of lines before `block`.
     lines_before: u32,
 }
@@ -146,7 +147,7 @@ impl Lines<'_> {
             io::Error::other(error)
         })?;
         self.block = text.into_owned();
-        self.read = 0;
+        self.consumed = 0;
         Ok(())
     }
 }
@@ -161,14 +162,14 @@ impl Read for Lines<'_> {
 
 impl BufRead for Lines<'_> {
     fn fill_buf(&mut self) -> io::Result<&[u8]> {
-        if self.read == self.block.len() {
+        if self.consumed == self.block.len() {
             self.next_block()?;
         }
-        Ok(&self.block.as_bytes()[self.read..])
+        Ok(&self.block.as_bytes()[self.consumed..])
     }
 
     fn consume(&mut self, count: usize) {
-        self.read += count;
+        self.consumed += count;
     }
 }
 

@@ -182,8 +182,9 @@ fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Namespaced
 
 /// Returns the labels of each namespace in `names`: those of its Namespace object, plus `NAMESPACE_LABEL`.
 fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
-    let labelled = |object: &Object| Some((object.name().ok()?, value::own_labels(object.node).ok()?));
-    let mut declared: BTreeMap<_, _> = objects.iter().filter(|object| object.kind == "Namespace").filter_map(labelled).gather();
+    let labelled = |object: &Object| Some((object.name().ok()?, value::metadata_labels(object.node).ok()?));
+    let mut declared: BTreeMap<_, _> =
+        objects.iter().filter(|object| object.kind == "Namespace").filter_map(labelled).gather();
     let with_labels = |name: String| {
         let mut labels = declared.remove(&name).unwrap_or_default();
         labels.insert(NAMESPACE_LABEL.to_owned(), name.clone());
@@ -278,7 +279,8 @@ fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     for service in services {
         let required = &mut service.affinity.pod.required;
         let before = required.len();
-        required.retain(|term| labels.iter().any(|labels| term.labels.iter().all(|expression| expression.holds(labels))));
+        required
+            .retain(|term| labels.iter().any(|labels| term.labels.iter().all(|expression| expression.holds(labels))));
         if required.len() < before {
             ignored
                 .add(format!("{} has an affinity to pods that are not in the file: it may run anywhere", service.name));

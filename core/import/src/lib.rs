@@ -243,7 +243,9 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let size_mb = bytes.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!("the file has {size_mb} MB: expected at most {limit_mb} MB")));
+        return Err(ScenarioError::without_position(format!(
+            "the file has {size_mb} MB: expected at most {limit_mb} MB"
+        )));
     }
     decode_text(bytes)
 }

@@ -18,10 +18,12 @@ pub(super) fn locate(format: Format, text: &str, scenario: &Scenario, problem: P
             let path = format!("services.{name}.{rest}");
             (file.mark_at(&path), path)
         }),
-        Format::Kubernetes => manifests(&documents).into_iter().find(|manifest| name_of(manifest) == Some(name)).map(|manifest| {
-            let kind = manifest.get("kind").and_then(text_of).unwrap_or("object");
-            (manifest.mark, format!("{kind} {name}.{rest}"))
-        }),
+        Format::Kubernetes => {
+            manifests(&documents).into_iter().find(|manifest| name_of(manifest) == Some(name)).map(|manifest| {
+                let kind = manifest.get("kind").and_then(text_of).unwrap_or("object");
+                (manifest.mark, format!("{kind} {name}.{rest}"))
+            })
+        }
         _ => None,
     };
     let Some((Mark { line, column }, path)) = found else { return unlocated(problem) };

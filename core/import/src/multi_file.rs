@@ -10,7 +10,7 @@ use switchyard_base::yaml::{self, Node};
 use switchyard_scenario::{ScenarioError, repair_yaml};
 
 /// One input file.
-/*>>InputFile*/ struct Part<'a> {
+struct InputFile<'a> {
     name: &'a str,
     /// The file's lines, including their newlines. The lines of a superseded document are blanked.
     lines: Vec<String>,
@@ -28,7 +28,7 @@ pub fn open_several(
     files: &[(&str, &str)],
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    let mut parts = Vec::<Part>::new();
+    let mut parts = Vec::<InputFile>::new();
     let mut notes = Vec::new();
     let mut definitions = BTreeMap::new();
     for &(name, text) in files {
@@ -47,7 +47,7 @@ pub fn open_several(
             }
         }
         let lines = text.lines().map(|line| format!("{line}\n")).collect();
-        parts.push(Part { name, lines, documents: documents.iter().map(|document| document.mark.line).collect() });
+        parts.push(InputFile { name, lines, documents: documents.iter().map(|document| document.mark.line).collect() });
     }
     let joined: String = parts.iter().flat_map(|part| part.lines.iter().map(String::as_str).chain([END])).collect();
     let mut imported = read(format, title, &joined, loader).map_err(|error| locate_error(title, &parts, error))?;
@@ -68,7 +68,7 @@ fn key(document: &Node) -> Option<Key> {
     }
 }
 
-impl Part<'_> {
+impl InputFile<'_> {
     fn remove_document(&mut self, first: u32) {
         let is_marker = |line: &str| line.starts_with("---") || line.starts_with("...");
         let lines = self.lines.iter_mut().skip(first as usize - 1).enumerate();
@@ -79,7 +79,7 @@ impl Part<'_> {
 }
 
 /// Maps an error in the concatenated text to its file, line and document number.
-fn locate_error(title: &str, parts: &[Part], mut error: ScenarioError) -> ScenarioError {
+fn locate_error(title: &str, parts: &[InputFile], mut error: ScenarioError) -> ScenarioError {
     for part in parts {
         let length = part.lines.len() as u32 + 1;
         if error.line > length {

@@ -55,8 +55,9 @@ fn parse(text: &str) -> Result<f64, String> {
     let invalid = |reason: String| format!("{:?} is not a quantity: {reason}", short(text));
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
-    let parsed: f64 =
-        number.parse().map_err(|_| invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned()))?;
+    let parsed: f64 = number
+        .parse()
+        .map_err(|_| invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned()))?;
     if let Some((_, factor)) = SUFFIXES.iter().find(|(candidate, _)| *candidate == suffix) {
         return Ok(parsed * factor);
     }

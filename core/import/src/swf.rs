@@ -183,7 +183,7 @@ fn header_number(header: &[String], key: &str) -> Option<u32> {
 
 /// Converts the jobs to tasks, with one source per class. Uses a single source if jobs of different classes are submitted at the same time, since ties keep their order only within a source.
 fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
-    let classes = Classes::of(header, jobs);
+    let classes = Classes::from_log(header, jobs);
     let mut submits: Vec<_> = jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
     let has_ties = submits.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1);
@@ -194,9 +194,9 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
             let class = classes.class_index(job);
             TaskSpec { class: (class != first).then(|| classes.name(class)), ..task(job, with_memory) }
         };
-        return vec![Source::written(classes.name(first), jobs.iter().map(task).collect())];
+        return vec![Source::from_tasks(classes.name(first), jobs.iter().map(task).collect())];
     }
-    let source = |(class, count)| (class, Source::written(classes.name(class), Vec::with_capacity(count)));
+    let source = |(class, count)| (class, Source::from_tasks(classes.name(class), Vec::with_capacity(count)));
     let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
     for job in jobs {
         if let Some(source) = sources.get_mut(&classes.class_index(job)) {
@@ -229,7 +229,7 @@ enum Classes {
 }
 
 impl Classes {
-    /*>>from_log*/ fn of(header: &[String], jobs: &[Job]) -> Self {
+    fn from_log(header: &[String], jobs: &[Job]) -> Self {
         let queues: BTreeSet<i64> = jobs.iter().filter_map(|job| job.queue).collect();
         if !(2..=8).contains(&queues.len()) {
             return Self::Sizes;

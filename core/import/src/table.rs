@@ -132,7 +132,7 @@ pub(super) enum TableKind {
 pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
-    let survey = Survey::of(&mut sheet);
+    let survey = Survey::from_sheet(&mut sheet);
     let mut notes = Notes::default();
     sheet.rows().0.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.note_skipped(row));
     notes.note_header(&sheet, &survey);
@@ -226,7 +226,7 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
         return false;
     }
     id.unwrap_or_default().clone_into(last_job_id);
-    if let Some(reason) = row.why_left_out() {
+    if let Some(reason) = row.skip_reason() {
         notes.remark(reason);
         return false;
     }
@@ -246,7 +246,7 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
     let Some((index, _)) = sheet.columns.position_of("arrival") else { return true };
     let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
-    let is_release = Heading::of(&sheet.header[index]).word.starts_with("release");
+    let is_release = Heading::parse(&sheet.header[index]).word.starts_with("release");
     sheet.columns.has("phase")
         || is_release && tasks.iter().all(is_first)
         || tasks.iter().all(|task| task.arrival.0 == 0)

@@ -55,7 +55,7 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         ),
         seed: 1,
         nodes: workflow.nodes,
-        workload: vec![Source::written("tasks".to_owned(), workflow.tasks)],
+        workload: vec![Source::from_tasks("tasks".to_owned(), workflow.tasks)],
         policies: Policies {
             binding: Binding::Late,
             queue: Policy::new("fcfs").expect("the table has fcfs"),
@@ -125,7 +125,8 @@ impl Workflow {
             None => read(execution, "makespan", number)?,
             some => some,
         };
-        let max_cores = described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
+        let max_cores =
+            described.iter().map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
         let max_cores = max_cores.fold(1.0, f64::max);
         let nodes = read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
         let tasks = Self::tasks(node, described, &runs, &sizes, ignored)?;
@@ -252,7 +253,8 @@ fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
 /// Returns the recorded machines if they have unique names and fit every task, or else one machine that fits.
 fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
     let mut names = BTreeSet::new();
-    let has_unique_names = recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
+    let has_unique_names =
+        recorded.iter().all(|node| node.name.as_ref().is_some_and(|name| names.insert(name.clone())));
     let fits_tasks = recorded.iter().any(|node| node.cpu >= max_cores);
     if has_unique_names && fits_tasks {
         recorded

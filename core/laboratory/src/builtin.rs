@@ -93,7 +93,7 @@ pub fn builtins() -> impl Iterator<Item = &'static Builtin> {
             text,
             chinese: [title, summary],
         });
-        stores.chain(OWN).chain(threats).collect()
+        stores.chain(PROTOCOL_BUILTINS).chain(threats).collect()
     });
     ALL.iter()
 }
@@ -109,7 +109,7 @@ macro_rules! table {
     };
 }
 
-/*>>PROTOCOL_BUILTINS*/ const OWN: [Builtin; 15] = table! {
+const PROTOCOL_BUILTINS: [Builtin; 15] = table! {
     BrokenRules "raft-commit-old-term" "Raft：凭副本数提交旧任期的条目"
         "旧任期的条目即使已在多数副本上，仍可能被覆盖。领导者若只凭副本数就提交它，后来的领导者就可能缺少已提交的条目（Raft 论文图 8）。";
     BrokenRules "raft-no-consistency-check" "Raft：不核对前一个条目"

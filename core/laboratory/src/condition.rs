@@ -11,7 +11,7 @@ pub(super) enum Condition {
     /// A violation of any property except this one, which the protocol does not claim.
     AnyExcept(Guarantee),
     Violation(Guarantee),
-    /*>>Predicate*/ Sentence(Predicate),
+    Predicate(Predicate),
 }
 
 /// Returns the text of the default condition.
@@ -25,10 +25,14 @@ impl Condition {
         let text = text.trim();
         let matches_text = |candidate: Text| text.eq_ignore_ascii_case(&candidate.en) || text == candidate.zh;
         // The second wording is accepted for compatibility with earlier releases.
-        if text.is_empty() || matches_text(any_violation()) || matches_text(text!("a promise is broken", "有承诺被打破")) {
+        if text.is_empty()
+            || matches_text(any_violation())
+            || matches_text(text!("a promise is broken", "有承诺被打破"))
+        {
             return Ok(Self::AnyViolation);
         }
-        if let Some(guarantee) = Guarantee::all().find(|it| matches_text(it.violation_text()) || matches_text(it.name()) || text == it.key())
+        if let Some(guarantee) =
+            Guarantee::all().find(|it| matches_text(it.violation_text()) || matches_text(it.name()) || text == it.key())
         {
             return Ok(Self::Violation(guarantee));
         }
@@ -36,7 +40,7 @@ impl Condition {
             |word| if matches!(word, "p50" | "p95" | "p99") { format!("all.response.{word}") } else { word.into() };
         let sentence = text.split(' ').map(qualify).collect::<Vec<String>>().join(" ");
         let parsed = Predicate::parse(&sentence).and_then(|parsed| parsed.check(names).map(|()| parsed));
-        parsed.map(Self::Sentence).map_err(|error| {
+        parsed.map(Self::Predicate).map_err(|error| {
             let suggestions: Vec<_> =
                 Guarantee::all().map(Guarantee::violation_text).chain([any_violation()]).map(|it| it.en).collect();
             format!("{error}{}", hint(text, &suggestions.iter().map(String::as_str).collect::<Vec<_>>()))
@@ -48,14 +52,14 @@ impl Condition {
             Self::AnyViolation => violation.is_some(),
             Self::AnyExcept(guarantee) => violation.is_some_and(|violation| violation != *guarantee),
             Self::Violation(guarantee) => violation == Some(*guarantee),
-            Self::Sentence(predicate) => evaluate(predicate),
+            Self::Predicate(predicate) => evaluate(predicate),
         }
     }
 
     /// Returns the last line of the narrative of a run that meets the condition and ends with `violation`.
     pub fn met_text(&self, violation: Option<Guarantee>) -> Text {
         let Text { en, zh } = match (self, violation) {
-            (Self::Sentence(predicate), _) => Text::untranslated(predicate.text()),
+            (Self::Predicate(predicate), _) => Text::untranslated(predicate.text()),
             (_, Some(guarantee)) => return guarantee.headline(None),
             (_, None) => any_violation(),
         };

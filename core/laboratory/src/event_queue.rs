@@ -8,10 +8,10 @@ use switchyard_base::rng::Rng;
 /// The sort key of an event. Shared links to counterexamples depend on the order in which ties are broken.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct EventKey {
-time: Time,
-/// The order among events at the same time, lowest first.
-rank: u8,
-sequence_number: u64,
+    time: Time,
+    /// The order among events at the same time, lowest first.
+    rank: u8,
+    sequence_number: u64,
 }
 
 /// The rank of messages and timers within an instant.
@@ -69,8 +69,11 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         event: fn(T, u64) -> E,
     ) {
         self.cancel_timer(lane, timer);
-        let due =
-            EventKey { time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), rank: DEFAULT_RANK, sequence_number: self.next_number() };
+        let due = EventKey {
+            time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)),
+            rank: DEFAULT_RANK,
+            sequence_number: self.next_number(),
+        };
         self.events.insert(due, (lane, event(timer, due.sequence_number)));
         self.timers.insert((lane, timer), due);
     }

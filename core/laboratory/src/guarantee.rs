@@ -31,18 +31,18 @@ impl Guarantee {
     }
 
     pub fn key(self) -> &'static str {
-        let [key, ..] = self.words();
-key
+        let [key, ..] = self.labels();
+        key
     }
 
     pub fn name(self) -> Text {
-        let [key, chinese_name, ..] = self.words();
-Text { en: key.replace('_', " "), zh: chinese_name.to_owned() }
+        let [key, chinese_name, ..] = self.labels();
+        Text { en: key.replace('_', " "), zh: chinese_name.to_owned() }
     }
 
     /// Returns the text of the search condition that this property is violated.
     pub fn violation_text(self) -> Text {
-        let [_, _, en, zh] = self.words();
+        let [_, _, en, zh] = self.labels();
         Text { en: en.to_owned(), zh: zh.to_owned() }
     }
 
@@ -63,7 +63,7 @@ Text { en: key.replace('_', " "), zh: chinese_name.to_owned() }
     }
 
     /// Returns the key, the Chinese name, and the violation text in English and in Chinese.
-    /*>>labels*/ fn words(self) -> [&'static str; 4] {
+    fn labels(self) -> [&'static str; 4] {
         let invariant = match self {
             Self::Log(invariant) => invariant,
             Self::CommitConsistency => {

@@ -47,7 +47,7 @@ impl<'a> Hunt<'a> {
             Target::Schedule(_, schedule) => schedule.parse_condition(condition)?,
             Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
         };
-        let is_about_safety = !matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Progress));
+        let is_about_safety = !matches!(condition, Condition::Predicate(_) | Condition::Violation(Guarantee::Progress));
         Ok(Self { target, condition, fixed_yaml: fixed_yaml.filter(|_| is_about_safety) })
     }
 
@@ -63,7 +63,9 @@ impl<'a> Hunt<'a> {
     fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
         let (original, unvaried_seeds) = match self.target {
             Target::Schedule(_, schedule) => (Some(&schedule.control), UNVARIED_WALKS),
-            Target::World(scenario) => (scenario.control.as_ref().filter(|_| scenario.is_replicated()), UNVARIED_WORLDS),
+            Target::World(scenario) => {
+                (scenario.control.as_ref().filter(|_| scenario.is_replicated()), UNVARIED_WORLDS)
+            }
         };
         let mut rng = Rng::stream(seed, "parameters");
         match (self.target, original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some())) {
@@ -71,7 +73,9 @@ impl<'a> Hunt<'a> {
             (Target::World(scenario), None) => {
                 script::counterexample(scenario, None, script::random_faults(scenario, seed), &self.condition, seed)
             }
-            (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => self.wide_attempt(original, seed, &mut rng),
+            (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => {
+                self.wide_attempt(original, seed, &mut rng)
+            }
             (_, Some(original)) if original.mistake().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
@@ -87,16 +91,23 @@ impl<'a> Hunt<'a> {
                     seed,
                 )
             }
-            (Target::World(_), Some(original)) => Ok(self.varied_walk(&Schedule::of(original.clone()), seed, &mut rng)),
+            (Target::World(_), Some(original)) => {
+                Ok(self.varied_walk(&Schedule::new(original.clone()), seed, &mut rng))
+            }
             (Target::Schedule(_, schedule), Some(_)) => Ok(self.varied_walk(schedule, seed, &mut rng)),
         }
     }
 
-    fn wide_attempt(&self, original: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
+    fn wide_attempt(
+        &self,
+        original: &ControlPolicy,
+        seed: u64,
+        rng: &mut Rng,
+    ) -> Result<Option<Counterexample>, String> {
         match self.target {
             Target::Schedule(_, schedule) => Ok(self.wide_walk(schedule, seed, rng)),
             Target::World(_) if seed % 4 == 1 => {
-                let schedule = Schedule::of(original.clone());
+                let schedule = Schedule::new(original.clone());
                 let found = (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
@@ -126,11 +137,14 @@ impl<'a> Hunt<'a> {
         if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed()) && LEASE_KEYS.contains(&key) {
             return false;
         }
-        let is_key = |fixed_yaml: &str, offset: usize| fixed_yaml[offset + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
+        let is_key = |fixed_yaml: &str, offset: usize| {
+            fixed_yaml[offset + key.len()..].trim_start_matches(['"', ' ']).starts_with(':')
+        };
         // A scenario has `nodes` for its workers, too.
         let unrelated_matches = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
-        self.fixed_yaml
-            .is_some_and(|fixed_yaml| fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count() <= unrelated_matches)
+        self.fixed_yaml.is_some_and(|fixed_yaml| {
+            fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count() <= unrelated_matches
+        })
     }
 
     /// Returns the search condition without liveness, which legitimately depends on the parameters.
@@ -148,8 +162,9 @@ impl<'a> Hunt<'a> {
 
     /// Returns `original` with `control` and sometimes a learner, or unchanged if that would make too many replicas.
     fn vary_learners(&self, original: &Schedule, control: ControlPolicy, rng: &mut Rng) -> Schedule {
-        let adds_learner =
-            rng.below(8) == 0 && self.can_vary("learners") && control.abilities().is_some_and(|abilities| abilities.membership);
+        let adds_learner = rng.below(8) == 0
+            && self.can_vary("learners")
+            && control.abilities().is_some_and(|abilities| abilities.membership);
         let varied = Schedule { control, learners: original.learners.max(adds_learner.into()), ..original.clone() };
         let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
         if fits { varied } else { original.clone() }

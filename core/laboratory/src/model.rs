@@ -133,7 +133,9 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
         model.steps(&state, &mut enabled);
         let mut described = enabled.iter().map(|step| (model.tell(&state, step), step));
         let step = described.find(|(description, _)| description.words == *label);
-        let Some((description, next)) = step.and_then(|(description, step)| Some((description, model.next(&state, step)?))) else {
+        let Some((description, next)) =
+            step.and_then(|(description, step)| Some((description, model.next(&state, step)?)))
+        else {
             recording.facts.push(text!("Step {at} cannot be taken: {label}.", "第 {at} 步无法执行：{label}。"));
             continue;
         };
@@ -153,7 +155,10 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
 
 fn draw(recording: &mut Recording, Description { lane, received, sent, becomes: change, .. }: Description, at: i64) {
     if let Some((from, label)) = received {
-        let mut matching = recording.messages.iter_mut().filter(|message| (message.from, message.to, &message.label) == (from, lane, &label));
+        let mut matching = recording
+            .messages
+            .iter_mut()
+            .filter(|message| (message.from, message.to, &message.label) == (from, lane, &label));
         if let Some(message) = matching.find(|message| message.arrived.is_none()) {
             message.arrived = Some(at);
         }

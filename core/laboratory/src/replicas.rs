@@ -93,7 +93,7 @@ impl Replicas {
         let mut replicas = Self {
             params,
             mistake: control.mistake(),
-            membership: Membership { learners: all.difference(voters), ..Membership::of(voters) },
+            membership: Membership { learners: all.difference(voters), ..Membership::from_voters(voters) },
             nodes: Vec::new(),
             network: Vec::new(),
             sent_count: 0,
@@ -148,7 +148,8 @@ impl Replicas {
         links.flat_map(|link| {
             let eligible = if self.is_ordered() { &link[..1] } else { link };
             eligible.iter().enumerate().map(|(index, Envelope { from, to, message, serial })| {
-                let ordinal = link[..index].iter().filter(|envelope| envelope.message.name() == message.name()).count() as u8;
+                let ordinal =
+                    link[..index].iter().filter(|envelope| envelope.message.name() == message.name()).count() as u8;
                 (*serial, MessageRef { kind: message.name().name().into(), from: *from, to: *to, ordinal })
             })
         })
@@ -208,7 +209,10 @@ impl Replicas {
                 self.deliver(self.index_of(message_ref)?);
                 // On an ordered link, the messages ahead of the reply arrive with it.
                 let reply_serials = if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
-                self.deliver_all(|envelope| (envelope.from, envelope.to) == (message_ref.to, message_ref.from) && reply_serials.contains(&envelope.serial));
+                self.deliver_all(|envelope| {
+                    (envelope.from, envelope.to) == (message_ref.to, message_ref.from)
+                        && reply_serials.contains(&envelope.serial)
+                });
             }
             Step::Duplicate(message_ref) => {
                 let index = self.index_of(message_ref).filter(|_| !self.is_ordered())?;
@@ -233,9 +237,16 @@ impl Replicas {
     }
 
     fn index_of(&self, message_ref: &MessageRef) -> Option<usize> {
-        let link = self.network.iter().enumerate().filter(|(_, envelope)| (envelope.from, envelope.to) == (message_ref.from, message_ref.to));
+        let link = self
+            .network
+            .iter()
+            .enumerate()
+            .filter(|(_, envelope)| (envelope.from, envelope.to) == (message_ref.from, message_ref.to));
         let eligible = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
-        eligible.filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind).nth(message_ref.ordinal.into()).map(|(index, _)| index)
+        eligible
+            .filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind)
+            .nth(message_ref.ordinal.into())
+            .map(|(index, _)| index)
     }
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
@@ -293,7 +304,8 @@ impl Replicas {
 
     fn end_leases(&mut self) {
         for id in self.replica_set().iter() {
-            let leases: Vec<_> = self.nodes[id.index()].timers.iter().copied().filter(|timer| ends_a_lease(*timer)).collect();
+            let leases: Vec<_> =
+                self.nodes[id.index()].timers.iter().copied().filter(|timer| ends_a_lease(*timer)).collect();
             leases.into_iter().for_each(|lease| self.fire(id, lease));
         }
     }

@@ -91,7 +91,20 @@ impl Budget {
     fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
         let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates, .. } = self;
         let [deliveries, exchanges, drops, talks] = [None; 4];
-[Some(campaigns), Some(timeouts), Some(heartbeats), Some(timers), Some(writes), Some(reads), Some(restarts), deliveries, exchanges, Some(duplicates), drops, talks]
+        [
+            Some(campaigns),
+            Some(timeouts),
+            Some(heartbeats),
+            Some(timers),
+            Some(writes),
+            Some(reads),
+            Some(restarts),
+            deliveries,
+            exchanges,
+            Some(duplicates),
+            drops,
+            talks,
+        ]
     }
 }
 
@@ -103,7 +116,7 @@ pub(super) struct ShrunkWalk {
 }
 
 impl Schedule {
-    /*>>new*/ pub(super) fn of(control: ControlPolicy) -> Self {
+    pub(super) fn new(control: ControlPolicy) -> Self {
         let (always, sometimes, eventually) = Default::default();
         Self { control, learners: 0, steps: Vec::new(), at_most: Budget::default(), always, sometimes, eventually }
     }
@@ -131,7 +144,7 @@ impl Schedule {
         }
         self.check_messages()?;
         let names = self.start(false).names();
-        for (key, _, predicates) in self.sentences() {
+        for (key, _, predicates) in self.predicates() {
             if predicates.len() > PROPERTIES_MAX {
                 return invalid(key, format!("expected at most {PROPERTIES_MAX}"));
             }
@@ -153,15 +166,17 @@ impl Schedule {
                 let key = self.control.key();
                 let kind = short(&message_ref.kind);
                 let expected = message_kinds.join(", ");
-                let message =
-                    format!("{key} has no message {kind:?}: expected one of {expected}{}", hint(&message_ref.kind, &message_kinds));
+                let message = format!(
+                    "{key} has no message {kind:?}: expected one of {expected}{}",
+                    hint(&message_ref.kind, &message_kinds)
+                );
                 return Err(Problem { path: format!("schedule.steps.{index}"), message });
             }
         }
         Ok(())
     }
 
-    /*>>predicates*/ fn sentences(&self) -> [(&'static str, Expect, &[String]); 3] {
+    fn predicates(&self) -> [(&'static str, Expect, &[String]); 3] {
         [
             ("always", Expect::Always, &self.always),
             ("sometimes", Expect::Sometimes, &self.sometimes),
@@ -229,7 +244,8 @@ impl Schedule {
     /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the parameters reset to those of `original` where possible.
     pub(super) fn counterexample(mut self, original: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
         let except_stale_reads = Condition::AnyExcept(Guarantee::Linearizability);
-        let allows_stale_reads = matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
+        let allows_stale_reads =
+            matches!(condition, Condition::AnyViolation) && protocol_params::reads_locally(&self.control);
         let condition = if allows_stale_reads { &except_stale_reads } else { condition };
         let mut rng = Rng::stream(seed, "walk");
         let steps = if self.is_timed() {
@@ -277,7 +293,8 @@ impl Schedule {
     pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
         let mut replicas = self.start(false);
         let parsed = Condition::parse(condition, &replicas.names())?;
-        let (_, length) = replay(&replicas, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
+        let (_, length) =
+            replay(&replicas, &self.steps, &parsed).ok_or_else(|| super::never_happens_error(condition))?;
         let estimate = |taken: usize| {
             let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| replicas.take_step(step));
             let remaining = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
@@ -296,25 +313,31 @@ impl Schedule {
         let prefix = prefix.iter().filter(|step| start.take_step(step)).cloned().collect();
         let limits = self.at_most.by_verb();
         let budget = std::array::from_fn(|verb| limits[verb].map(|max| max.saturating_add(start.step_counts[verb])));
-        let mut properties: Vec<_> = self.guarantees().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
+        let mut properties: Vec<_> =
+            self.guarantees().map(|it| (it.name(), Expect::Always, PropertyCheck::NotViolated(it))).collect();
         let mut named_predicates = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
-        for (_, expect, predicates) in self.sentences() {
-            named_predicates.extend(predicates.iter().map(|predicate| (Text::untranslated(predicate), expect, predicate.as_str())));
+        for (_, expect, predicates) in self.predicates() {
+            named_predicates
+                .extend(predicates.iter().map(|predicate| (Text::untranslated(predicate), expect, predicate.as_str())));
         }
         for (name, expect, predicate) in named_predicates {
-            properties.push((name, expect, Test::Meets(Condition::parse(predicate, &start.names())?)));
+            properties.push((name, expect, PropertyCheck::Meets(Condition::parse(predicate, &start.names())?)));
         }
         if self.at_most.writes > 0 {
-            properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
+            properties.push((
+                text!("a write is answered", "写入得到答复"),
+                Expect::Sometimes,
+                PropertyCheck::WriteAnswered,
+            ));
         }
         Ok(StateSpace { prefix, start, budget, properties })
     }
 }
 
-/*>>PropertyCheck*/ enum Test {
-    /*>>NotViolated*/ Kept(Guarantee),
+enum PropertyCheck {
+    NotViolated(Guarantee),
     Meets(Condition),
-    /*>>WriteAnswered*/ Written,
+    WriteAnswered,
 }
 
 /// All interleavings of a schedule's replicas within its budget.
@@ -323,7 +346,7 @@ pub(super) struct StateSpace {
     prefix: Vec<Step>,
     start: Replicas,
     budget: [Option<u8>; Step::VERB_COUNT],
-    properties: Vec<(Text, Expect, Test)>,
+    properties: Vec<(Text, Expect, PropertyCheck)>,
 }
 
 impl StateSpace {
@@ -332,7 +355,7 @@ impl StateSpace {
         let mut report = explore(self, limits, progress);
         for (finding, (.., test)) in report.findings.iter_mut().zip(&self.properties) {
             let Some(path) = &mut finding.path else { continue };
-            if matches!(test, Test::Kept(Guarantee::Linearizability)) {
+            if matches!(test, PropertyCheck::NotViolated(Guarantee::Linearizability)) {
                 let end = path.iter().try_fold(self.start(), |state, step| self.next(&state, step));
                 path.extend(end.and_then(|end| end.probe_stale_read()).unwrap_or_default());
             }
@@ -356,9 +379,8 @@ impl Model for StateSpace {
 
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
         state.enabled_steps(steps);
-        steps.retain(|step| {
-            self.budget[step.verb_index()].is_none_or(|max| state.step_counts[step.verb_index()] < max)
-        });
+        steps
+            .retain(|step| self.budget[step.verb_index()].is_none_or(|max| state.step_counts[step.verb_index()] < max));
     }
 
     fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
@@ -371,23 +393,27 @@ impl Model for StateSpace {
         let used: [u8; Step::VERB_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
         let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
-            Test::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
-            Test::Kept(_) | Test::Written => bits,
+            PropertyCheck::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
+            PropertyCheck::NotViolated(_) | PropertyCheck::WriteAnswered => bits,
         });
         fingerprint(&(state, used, met))
     }
 
     fn properties(&self) -> Vec<Property> {
-        let name = |test: &Test| if let Test::Kept(guarantee) = test { guarantee.key() } else { "sentence" };
+        let name = |test: &PropertyCheck| {
+            if let PropertyCheck::NotViolated(guarantee) = test { guarantee.key() } else { "sentence" }
+        };
         self.properties.iter().map(|(_, expect, test)| Property { name: name(test), expect: *expect }).collect()
     }
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         match &self.properties[property].2 {
-            Test::Kept(Guarantee::Linearizability) if state.probe_stale_read().is_some() => false,
-            Test::Kept(guarantee) => state.violation.is_none_or(|(violation, _)| violation != *guarantee),
-            Test::Meets(condition) => state.meets(condition),
-            Test::Written => state.has_answered_a_write(),
+            PropertyCheck::NotViolated(Guarantee::Linearizability) if state.probe_stale_read().is_some() => false,
+            PropertyCheck::NotViolated(guarantee) => {
+                state.violation.is_none_or(|(violation, _)| violation != *guarantee)
+            }
+            PropertyCheck::Meets(condition) => state.meets(condition),
+            PropertyCheck::WriteAnswered => state.has_answered_a_write(),
         }
     }
 }

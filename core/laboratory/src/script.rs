@@ -33,17 +33,19 @@ const METRIC_INTERVAL: u64 = 128;
 /// The number of steps between liveness checks, which scan every unfinished task. Liveness is also checked at the end.
 const PROGRESS_EVERY: u64 = 4_096;
 /// The time at which random faults end in a run that has no `until`.
-/*>>DEFAULT_FAULTS_END*/ const STORMS_END: Time = Time(10_000_000);
+const DEFAULT_FAULTS_END: Time = Time(10_000_000);
 /// The number of equal intervals at which `futures` estimates a probability, and the maximum number of script times that it adds.
-/*>>ESTIMATE_COUNT*/ const MOMENT_COUNT: u64 = 20;
+const ESTIMATE_COUNT: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let task_conditions = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
     let task_conditions = task_conditions.into_iter().chain([Guarantee::Progress.violation_text()]);
     let violations = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
     let replica_conditions = [any_violation(), text!("two leaders", "同时有两个领导者")];
-    let replica_conditions =
-        replica_conditions.into_iter().chain(violations.map(Guarantee::violation_text)).filter(|_| scenario.is_replicated());
+    let replica_conditions = replica_conditions
+        .into_iter()
+        .chain(violations.map(Guarantee::violation_text))
+        .filter(|_| scenario.is_replicated());
     replica_conditions.chain(task_conditions.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
@@ -55,7 +57,8 @@ pub(super) fn counterexample(
     condition: &Condition,
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
-    let with_faults = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+    let with_faults =
+        |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
     let run = with_faults(&faults);
     if is_ruled_out(&run, condition) {
         return Ok(None);
@@ -66,7 +69,8 @@ pub(super) fn counterexample(
     let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last_hit = hit).is_some();
     let faults = shrink(faults, &mut |faults| holds(&with_faults(faults)));
     // The expectations, lanes and summary apply only to the author's original run.
-    let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..with_faults(&faults) };
+    let mut found =
+        Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..with_faults(&faults) };
     if let Some((original, varied)) = original.zip(found.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
             let run = Scenario { control: Some(control.clone()), ..found.clone() };
@@ -74,15 +78,21 @@ pub(super) fn counterexample(
         };
         found.control = Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
-    let causes = found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
+    let causes =
+        found.control.iter().flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
     let changes = original
         .zip(found.control.as_ref())
         .and_then(|(original, found)| protocol_params::describe_changes(original, found, None));
     let drift = (last_hit.violation.is_some() && drifts_too_far(&found)).then(protocol_params::excess_drift_text);
-    let verdict =
-        [with_time(last_hit.at, &condition.met_text(last_hit.violation))].into_iter().chain(causes).chain(changes).chain(drift);
-    let storyboard =
-        storyboard(&found, faults.iter().map(|fault| (fault.at, describe(fault))).chain([(last_hit.at, join_sentences(verdict))]))?;
+    let verdict = [with_time(last_hit.at, &condition.met_text(last_hit.violation))]
+        .into_iter()
+        .chain(causes)
+        .chain(changes)
+        .chain(drift);
+    let storyboard = storyboard(
+        &found,
+        faults.iter().map(|fault| (fault.at, describe(fault))).chain([(last_hit.at, join_sentences(verdict))]),
+    )?;
     let text = found.to_yaml();
     let link = link::encode(&found, &[], last_hit.at, None);
     Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
@@ -97,7 +107,7 @@ pub(super) fn control_plane_scenario(control: ControlPolicy, seed: u64) -> Resul
     let mut rng = Rng::stream(seed, "storm");
     let kinds = if abilities.membership && rng.below(4) == 0 { &AGAINST_MEMBERS[..] } else { &AGAINST_SAFETY };
     let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
-    let (mut steps, end) = storm.blow(kinds, Storm::write, 40);
+    let (mut steps, end) = storm.generate(kinds, Storm::write, 40);
     steps.retain(|step| step.input.is_supported(abilities).is_ok());
     keep_clocks_within_allowance(&scenario, &mut steps);
     Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
@@ -122,18 +132,20 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
     // A fault of a worker that has yet to join, or has left, is an error.
-    let leaves =
-        |name: &String| scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name));
+    let leaves = |name: &String| {
+        scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(removed) if removed == name))
+    };
     names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
-    let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
+    let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
-    let message_delay = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let message_delay =
+        scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
         Some(abilities) => {
             let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
-            let (steps, _) = Storm::new(rng, names.control, start, message_delay).blow(&kinds, Storm::write, turns);
+            let (steps, _) = Storm::new(rng, names.control, start, message_delay).generate(&kinds, Storm::write, turns);
             // Membership is part of the configuration, so random faults change it only if the scenario does.
             let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
             let may_change = abilities.membership && scenario.script.iter().any(is_change);
@@ -142,7 +154,7 @@ pub(super) fn random_faults(scenario: &Scenario, seed: u64) -> Vec<Step> {
         None if names.workers.is_empty() => Vec::new(),
         None => {
             let message_delay = Duration(end.0 / 400).max(message_delay);
-            Storm::new(rng, names.workers, start, message_delay).blow(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
+            Storm::new(rng, names.workers, start, message_delay).generate(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
         }
     };
     steps.retain(|step| step.at < end);
@@ -167,7 +179,7 @@ struct StepEvents {
 
 impl Sink for StepEvents {
     fn emit(&mut self, event: Event, _: &[Candidate]) {
-        self.happened = self.happened.and(EventCategories::of(&event));
+        self.happened = self.happened.and(EventCategories::from_event(&event));
         self.has_read |= matches!(event.kind, EventKind::ReadAnswered { .. });
     }
 }
@@ -175,7 +187,7 @@ impl Sink for StepEvents {
 /// Returns whether a fast run, without a trace or per-step checks, shows that the condition never holds. This is sound because a log violation persists, and liveness is checked at the same steps as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not guaranteed then.
 fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
-    let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
+    let needs_trace = matches!(condition, Condition::Predicate(_) | Condition::Violation(Guarantee::Linearizability));
     if needs_trace || scenario.script.iter().any(names_event) || !scenario.alarms.is_empty() || scenario.has_script() {
         return false;
     }
@@ -183,7 +195,7 @@ fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     world.skip_futile_retransmissions();
     for _ in 0..STEPS_MAX.div_ceil(PROGRESS_EVERY) {
         let ended = world.run_some(Time::NEVER, PROGRESS_EVERY, &mut ());
-        if world.broken().is_some() || is_stalled(&world, condition) {
+        if world.violation().is_some() || is_stalled(&world, condition) {
             return false;
         }
         if ended {
@@ -206,13 +218,13 @@ fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, 
 }
 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
-    let is_costly = matches!(condition, Condition::Sentence(predicate) if predicate.has_figure());
+    let is_costly = matches!(condition, Condition::Predicate(predicate) if predicate.has_metric());
     let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
     for step in 1..=STEPS_MAX {
         let mut seen = StepEvents::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.has_read && world.metric("control.stale_reads") > Some(0.0);
-        let violation = world.broken().map(|violation| Guarantee::Log(violation.invariant));
+        let violation = world.violation().map(|violation| Guarantee::Log(violation.invariant));
         let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
         let violation =
             is_stale.then_some(Guarantee::Linearizability).or(violation).or(is_stalled.then_some(Guarantee::Progress));
@@ -239,9 +251,9 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
     };
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never_happens_error(condition))?;
     let horizon = hit.at + Duration(hit.at.0 / 4);
-    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENT_COUNT as usize);
-    let evenly_spaced = (0..=MOMENT_COUNT)
-        .map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENT_COUNT)) as u64));
+    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(ESTIMATE_COUNT as usize);
+    let evenly_spaced = (0..=ESTIMATE_COUNT)
+        .map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(ESTIMATE_COUNT)) as u64));
     let times: BTreeSet<_> = evenly_spaced.chain(scripted).collect();
     let mut before = None;
     let estimate = |at: Time| {

@@ -30,7 +30,8 @@ fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) ->
     const ITEMS_MAX: usize = 30;
     let count = if items.len() > ITEMS_MAX { 0 } else { items.len() };
     let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
-    let mut shorter = pairs.map(|(first, second)| [&items[..first], &items[first + 1..second], &items[second + 1..]].concat());
+    let mut shorter =
+        pairs.map(|(first, second)| [&items[..first], &items[first + 1..second], &items[second + 1..]].concat());
     shorter.find(|shorter| holds(shorter))
 }
 

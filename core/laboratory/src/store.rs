@@ -134,12 +134,13 @@ impl Store {
     }
 
     /// Returns whether each read returns the value of a single write, which the checkers of the weaker models need.
-    fn is_traceable(&self) -> bool {
-        self.is_plain() && self.quorum.as_ref().is_none_or(|quorum| quorum.versions != Versions::Vectors)
+    fn reads_identify_writes(&self) -> bool {
+        self.has_only_reads_and_writes()
+            && self.quorum.as_ref().is_none_or(|quorum| quorum.versions != Versions::Vectors)
     }
 
     /// Returns whether clients only read and write single keys.
-    /*>>has_only_reads_and_writes*/ fn is_plain(&self) -> bool {
+    fn has_only_reads_and_writes(&self) -> bool {
         !self.has_transactions() && self.clients.mix.cas == 0 && self.script.iter().all(|step| step.cas.is_none())
     }
 }

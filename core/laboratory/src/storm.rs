@@ -35,7 +35,8 @@ pub const AGAINST_SAFETY: [Kind; 11] = [
 pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
     |storm| {
-        let drop_incoming = |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
+        let drop_incoming =
+            |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
         storm.on_random_node(|node| Input::Impair(drop_incoming(node)));
     },
     Storm::read_after_timeout,
@@ -77,15 +78,20 @@ impl Storm {
     }
 
     /// Runs `turns` turns, each with a generator chosen from `always_enabled` and six random picks of `kinds`. Returns the script and the time at which the last turn ends.
-    /*>>generate*/ pub fn blow(mut self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
+    pub fn generate(mut self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
         const KINDS_PER_STORM: usize = 6;
-let kinds: Vec<_> = (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
+        let kinds: Vec<_> = (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
         let max_gap_hops = self.one_of(&[2, 4, 8, 16]);
         for _ in 0..turns {
             self.wait(max_gap_hops);
             self.one_of(&kinds)(&mut self);
         }
         (self.script, self.now)
+    }
+
+    /// The older name of [`Self::generate`].
+    pub fn blow(self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
+        self.generate(kinds, always_enabled, turns)
     }
 
     fn one_of<T: Clone>(&mut self, choices: &[T]) -> T {

@@ -56,7 +56,8 @@ impl LabInput {
     pub fn open_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, String> {
         let trimmed = text.trim();
         let name = trimmed.strip_prefix('#').unwrap_or(trimmed);
-        let builtin_files = builtins().map(|builtin| (builtin.name, builtin.text)).chain(builtin::SCENARIOS.iter().copied());
+        let builtin_files =
+            builtins().map(|builtin| (builtin.name, builtin.text)).chain(builtin::SCENARIOS.iter().copied());
         let text = match builtin_files.into_iter().find(|(candidate, _)| *candidate == name) {
             Some((_, text)) => text.to_owned(),
             None => match experiment::from_link(trimmed) {
@@ -143,12 +144,14 @@ impl LabInput {
     /// Returns an error if the experiment is invalid.
     pub fn recording(&self) -> Result<Option<Recording>, String> {
         Ok(match &self.kind {
-            Kind::Experiment(experiment) => Some(as_checked(match experiment.system().map_err(|problem| problem.message)? {
-                System::Store(store) => store.run(experiment.seed),
-                System::Schedule(schedule) => schedule.recording(),
-                System::Model(model) => model.recording(),
-                System::Threat(threat) => threat.run(experiment.seed),
-            })),
+            Kind::Experiment(experiment) => {
+                Some(as_checked(match experiment.system().map_err(|problem| problem.message)? {
+                    System::Store(store) => store.run(experiment.seed),
+                    System::Schedule(schedule) => schedule.recording(),
+                    System::Model(model) => model.recording(),
+                    System::Threat(threat) => threat.run(experiment.seed),
+                }))
+            }
             Kind::Scenario(_) => None,
             Kind::Recorded(recording) => Some((**recording).clone()),
         })
@@ -187,8 +190,14 @@ impl LabInput {
 
     /// Prevents [`LabInput::hunt`] from varying the protocol's parameters.
     #[must_use]
-    /*>>with_fixed_parameters*/ pub fn as_given(self) -> Self {
+    pub fn with_fixed_parameters(self) -> Self {
         Self { fixed_yaml: None, ..self }
+    }
+
+    /// The older name of [`Self::with_fixed_parameters`].
+    #[must_use]
+    pub fn as_given(self) -> Self {
+        self.with_fixed_parameters()
     }
 
     /// Makes an exploration begin where the steps of the schedule end.
@@ -223,10 +232,9 @@ impl LabInput {
             Some((_, System::Model(_))) if self.after_steps => {
                 Err("only a schedule can be explored after its steps: a model begins at its start".to_owned())
             }
-            Some((experiment, System::Model(model))) => {
-                Ok(model
-                    .explore(limits, progress, |model| Experiment { model: Some(model), ..experiment.empty_copy() }.to_yaml()))
-            }
+            Some((experiment, System::Model(model))) => Ok(model.explore(limits, progress, |model| {
+                Experiment { model: Some(model), ..experiment.empty_copy() }.to_yaml()
+            })),
             Some((experiment, System::Schedule(schedule))) => {
                 let space = schedule.state_space(if self.after_steps { &schedule.steps } else { &[] })?;
                 let report =

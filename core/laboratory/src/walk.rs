@@ -80,7 +80,8 @@ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condit
     let groups = groups(start.replica_set());
     loop {
         steps = shrink(steps, &mut holds);
-        let pairs = (0..steps.len()).flat_map(|first| (first + 1..steps.len().min(first + 4)).map(move |second| (first, second)));
+        let pairs = (0..steps.len())
+            .flat_map(|first| (first + 1..steps.len().min(first + 4)).map(move |second| (first, second)));
         let mut merged =
             pairs.flat_map(|pair| groups.iter().map(move |group| (pair, *group))).flat_map(|(pair, group)| {
                 [pair, (pair.1, pair.0)].map(|(replaced, removed)| {

@@ -76,7 +76,8 @@ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Re
         let entry = archive.by_index_raw(index).context("the archive is damaged")?;
         let name = decode_gbk(entry.name_raw()).unwrap_or_else(|| String::from_utf8_lossy(entry.name_raw()).into());
         let parts: Vec<_> = name.split(['/', '\\']).filter(|part| *part != ".").collect();
-        let is_outside = parts.contains(&"..") || parts.first().is_some_and(|first| first.is_empty() || first.ends_with(':'));
+        let is_outside =
+            parts.contains(&"..") || parts.first().is_some_and(|first| first.is_empty() || first.ends_with(':'));
         ensure!(!is_outside, "the archive is refused: {name:.80} lies outside its folder");
         if !entry.is_dir() && !entry.is_symlink() && !parts.iter().copied().any(UnpackBudget::is_ignored) {
             total = total.saturating_add(entry.size());

@@ -101,8 +101,9 @@ pub fn submissions_csv(files: &[File]) -> Result<String> {
     writer.write_record(["Name", "ID", "Moodle participant", "Answer", "Not read"])?;
     for StudentFiles { author, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
         for file in files {
-            let (text, error) =
-                file.decode_text().map_or_else(|error| (String::new(), format!("{error:#}")), |text| (text, String::new()));
+            let (text, error) = file
+                .decode_text()
+                .map_or_else(|error| (String::new(), format!("{error:#}")), |text| (text, String::new()));
             writer.write_record([&author.name, &author.id, &author.moodle_participant, &text, &error])?;
             ensure!(writer.get_ref().len() <= TEXT_MAX, "the files have more than {} MB of text", TEXT_MAX / 1_000_000);
         }

@@ -32,7 +32,9 @@ impl File {
 
     /// Returns whether the file name has one of `extensions`, ignoring ASCII case.
     pub fn has_extension(&self, extensions: &[&str]) -> bool {
-        self.name().rsplit_once('.').is_some_and(|(_, actual)| extensions.iter().any(|extension| extension.eq_ignore_ascii_case(actual)))
+        self.name()
+            .rsplit_once('.')
+            .is_some_and(|(_, actual)| extensions.iter().any(|extension| extension.eq_ignore_ascii_case(actual)))
     }
 
     /// Decodes the content as text. A workbook becomes CSV.

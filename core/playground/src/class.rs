@@ -158,8 +158,8 @@ impl Class {
                 continue;
             }
             let exercise = name_in(&code).unwrap_or_default();
-            let custom = custom_exercises.iter().find(|custom| custom.is_own() && custom.name() == exercise);
-            let title = custom.map_or("", |custom| custom.file().title.say(lang.code())).to_owned();
+            let custom = custom_exercises.iter().find(|custom| custom.is_custom() && custom.name() == exercise);
+            let title = custom.map_or("", |custom| custom.file().title.translate(lang.code())).to_owned();
             let given_to = exercise::student_in(&code).unwrap_or_default();
             let identity = &roster.students()[student];
             let name = match identity.label() {
@@ -192,7 +192,8 @@ impl Class {
             });
         }
         // A puzzle has a handful of solutions, so its codes are equal in any class.
-        let codes: Vec<_> = entries.iter().map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code }).collect();
+        let codes: Vec<_> =
+            entries.iter().map(|entry| if is_puzzle_code(&entry.code) { "" } else { &entry.code }).collect();
         for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
             entry.identical = group;
         }

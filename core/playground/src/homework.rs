@@ -145,7 +145,9 @@ impl Homework {
         let methods: Vec<_> = self.methods.iter().map(|method| (method, unread_by(*method))).collect();
         let is_unused = |(name, other): &(_, Settings)| {
             other != current
-                && methods.iter().all(|(method, unread)| unread.contains(name) || method.policy(other) == method.policy(current))
+                && methods
+                    .iter()
+                    .all(|(method, unread)| unread.contains(name) || method.policy(other) == method.policy(current))
         };
         reverted.into_iter().filter(is_unused).map(|(name, _)| name).collect()
     }
@@ -161,8 +163,8 @@ impl Homework {
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
         let settings = options.settings()?;
-        let mut search =
-            VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed).ok_or_else(|| {
+        let mut search = VariantSearch::new(JobSet { jobs, io, settings: settings.clone() }, &methods, seed)
+            .ok_or_else(|| {
                 lang.pick(
                     format!("a Gantt chart has more than {BARS_MAX} bars: choose a larger quantum"),
                     format!("甘特图超过 {BARS_MAX} 段，请加大时间片"),
@@ -224,7 +226,7 @@ impl Homework {
             let answers: Value = self.methods.iter().zip(&sheet.solutions).map(answer).collect();
             let mut jobs: Vec<_> = sheet.set.jobs.iter().map(job).collect();
             for (job, row) in jobs.iter_mut().zip(table::rows_of(&sheet.set)).filter(|_| sheet.set.has_io()) {
-                job["bursts"] = row[Column::Burst.place()].as_str().into();
+                job["bursts"] = row[Column::Burst.index()].as_str().into();
             }
             json!({ "sheet": sheet.number, "student": sheet.student, "jobs": jobs, "answers": answers })
         };
@@ -263,7 +265,7 @@ fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
 impl HomeworkOptions {
     /// Returns the chosen methods in the order of `Method::ALL`, so that the order of `policies` does not change the sheets.
     fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
-        if let Some(unknown) = self.policies.iter().find(|key| Method::of_key(key).is_none()) {
+        if let Some(unknown) = self.policies.iter().find(|key| Method::from_key(key).is_none()) {
             let unknown = short(unknown);
             let keys = Method::ALL.map(Method::key).join(", ");
             return Err(self.lang.pick(
@@ -271,7 +273,7 @@ impl HomeworkOptions {
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
             ));
         }
-        let is_chosen = |method: &Method| self.policies.iter().any(|key| Method::of_key(key) == Some(*method));
+        let is_chosen = |method: &Method| self.policies.iter().any(|key| Method::from_key(key) == Some(*method));
         let methods: Vec<_> = Method::ALL.into_iter().filter(is_chosen).collect();
         if let Some(method) = methods.iter().find(|method| !method.discipline().suits(jobs)) {
             let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };

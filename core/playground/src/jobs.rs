@@ -157,7 +157,7 @@ impl Discipline {
 
 impl Job {
     /// Converts a scenario's task to a job.
-    /*>>from_task*/ fn of(task: &TaskSpec) -> Self {
+    fn from_task(task: &TaskSpec) -> Self {
         Self {
             name: task.name.clone().unwrap_or_default(),
             arrival: task.arrival,
@@ -175,13 +175,20 @@ impl Plan {
 
     /// Returns the scenario that runs the plan.
     pub fn scenario(&self) -> Scenario {
-        self.job_set().config(Method::Of(self.discipline)).scenario
+        self.job_set().config(Method::Basic(self.discipline)).scenario
     }
 
     /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only the rules that its discipline uses, so the others come from `rules`.
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
-        let (set, Method::Of(discipline)) = JobSet::of(&scenario.clone().into(), rules.into())? else { return None };
+    pub fn from_scenario(scenario: &Scenario, rules: Rules) -> Option<Self> {
+        let (set, Method::Basic(discipline)) = JobSet::from_config(&scenario.clone().into(), rules.into())? else {
+            return None;
+        };
         Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules }).filter(|plan| plan.scenario() == *scenario)
+    }
+
+    /// The older name of [`Self::from_scenario`].
+    pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
+        Self::from_scenario(scenario, rules)
     }
 
     /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as with a tiny quantum.
@@ -189,7 +196,7 @@ impl Plan {
     /// # Errors
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn schedule(&self) -> Result<Option<Schedule>, Problem> {
-        Ok(self.job_set().solve(Method::Of(self.discipline))?.map(|solution| solution.schedule))
+        Ok(self.job_set().solve(Method::Basic(self.discipline))?.map(|solution| solution.schedule))
     }
 }
 

@@ -71,12 +71,12 @@ mod tests {
     }
 
     /// Returns the minimum total wait by trying all orders, on a machine that is free from `free_at`.
-    /*>>brute_force_wait*/ fn by_trying_all(jobs: &[Job], free_at: Time) -> u64 {
+    fn brute_force_wait(jobs: &[Job], free_at: Time) -> u64 {
         let wait_if_first = |index: usize| {
             let mut rest = jobs.to_vec();
             let start = free_at.max(jobs[index].release);
             let job = rest.remove(index);
-            start.since(job.release).0 + by_trying_all(&rest, start + job.length)
+            start.since(job.release).0 + brute_force_wait(&rest, start + job.length)
         };
         (0..jobs.len()).map(wait_if_first).min().unwrap_or(0)
     }
@@ -95,7 +95,7 @@ mod tests {
             let jobs = jobs(&(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>());
             let starts = least_wait(&jobs).unwrap();
             let waited: u64 = starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();
-            assert_eq!(waited, by_trying_all(&jobs, Time::ZERO), "{jobs:?}");
+            assert_eq!(waited, brute_force_wait(&jobs, Time::ZERO), "{jobs:?}");
         }
     }
 }

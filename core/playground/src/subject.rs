@@ -39,7 +39,7 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
 impl PictureKind {
     /// Returns the picture kind for `scenario`, from the first rule that applies.
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         let scripted = |predicate: fn(&Input) -> bool| scenario.script.iter().any(|step| predicate(&step.input));
         if scenario.compare.is_some() {
             Self::Cluster
@@ -48,12 +48,17 @@ impl PictureKind {
         } else if scenario.data.is_some() {
             Self::Ring
         } else if scenario.batch.is_some() {
-            of_batch(scenario)
+            kind_from_batch(scenario)
         } else if scenario.is_replicated() {
-            of_replicas(scenario)
+            kind_from_replication(scenario)
         } else {
-            of_policies(scenario)
+            kind_from_policies(scenario)
         }
+    }
+
+    /// The older name of [`Self::from_scenario`].
+    pub fn of(scenario: &Scenario) -> Self {
+        Self::from_scenario(scenario)
     }
 
     /// Returns the kind's name in `switchyard list scenario --json`.
@@ -74,14 +79,14 @@ impl PictureKind {
     }
 }
 
-/*>>kind_from_batch*/ fn of_batch(scenario: &Scenario) -> PictureKind {
+fn kind_from_batch(scenario: &Scenario) -> PictureKind {
     let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
         !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
     if is_packed { PictureKind::Packing } else { PictureKind::Job }
 }
 
-/*>>kind_from_replication*/ fn of_replicas(scenario: &Scenario) -> PictureKind {
+fn kind_from_replication(scenario: &Scenario) -> PictureKind {
     let is_about_logs = |input: &Input| {
         matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
     };
@@ -102,7 +107,7 @@ fn compacts_early(control: &ControlPolicy) -> bool {
     index.is_some_and(|index| (1..1_000).contains(&control.values().integer(index)))
 }
 
-/*>>kind_from_policies*/ fn of_policies(scenario: &Scenario) -> PictureKind {
+fn kind_from_policies(scenario: &Scenario) -> PictureKind {
     let policies = &scenario.policies;
     let sources = &scenario.workload;
     let tasks = || sources.iter().flat_map(|source| &source.tasks);

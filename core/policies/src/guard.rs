@@ -65,7 +65,7 @@ pub enum Permit {
 }
 
 impl Permit {
-    /*>>refuse_if*/ fn unless(refused: bool, reason: Failure) -> Self {
+    fn refuse_if(refused: bool, reason: Failure) -> Self {
         if refused { Self::Refuse(reason) } else { Self::Send }
     }
 }

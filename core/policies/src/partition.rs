@@ -78,8 +78,13 @@ impl Layout {
     }
 
     /// Returns the position of `shard` on the ring, as a fraction of the circle.
-    /*>>ring_position*/ pub fn place(&self, shard: u32) -> f64 {
+    pub fn ring_position(&self, shard: u32) -> f64 {
         turn_fraction(self.hash(0, shard))
+    }
+
+    /// The older name of [`Self::ring_position`].
+    pub fn place(&self, shard: u32) -> f64 {
+        self.ring_position(shard)
     }
 
     /// Sets the zone of `node`. Nodes whose zone is never set share one zone.
@@ -127,7 +132,8 @@ impl Layout {
             let others = self.members.iter().filter(|node| !holders.contains(*node));
             let fewest = if self.zones.is_empty() { replica } else { others.map(replicas_in_zone).min().unwrap_or(0) };
             let is_candidate = |node: &NodeId| !holders.contains(node) && replicas_in_zone(node) == fewest;
-            let probe_from = |first: usize| (first..first + count).map(|index| self.members[index % count]).find(is_candidate);
+            let probe_from =
+                |first: usize| (first..first + count).map(|index| self.members[index % count]).find(is_candidate);
             holders.extend(match self.partitioner {
                 Partitioner::Ring => self.ring.walk(hash).find(is_candidate),
                 Partitioner::Rendezvous => self

@@ -49,7 +49,7 @@ pub struct Placement {
 
 /// Advance information about tasks with dependencies.
 #[derive(Clone, Copy, Debug)]
-/*>>TaskGraphInfo*/ pub struct Outline<'a> {
+pub struct TaskGraphInfo<'a> {
     /// The dependency graph.
     pub graph: &'a Graph,
     /// The work of each vertex, as time on a worker of speed 1.
@@ -59,6 +59,9 @@ pub struct Placement {
     /// Time to transfer each vertex's output from one node to another.
     pub fetch: &'a [Duration],
 }
+
+/// The older name of [`TaskGraphInfo`].
+pub use self::TaskGraphInfo as Outline;
 
 /// A policy that chooses waiting tasks and their nodes.
 pub trait Placer: Send {
@@ -73,7 +76,7 @@ pub trait Placer: Send {
     }
 
     /// Receives the dependency graph, if tasks have one. It is called once, before any placement.
-    fn prepare(&mut self, _graph_info: &Outline) {}
+    fn prepare(&mut self, _graph_info: &TaskGraphInfo) {}
 
     /// Returns the next task to dispatch and its node, or `None` if no waiting task can or should start now. `waiting` holds at most [`Placer::window`] tasks, in queue order. It is called repeatedly until nothing more is dispatched.
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement>;

@@ -68,7 +68,7 @@ fn to_duration(micros: f64) -> Duration {
 mod tests {
     use super::*;
 
-    /*>>build_predictor*/ pub(super) fn read(policy: &str) -> Box<dyn Predictor> {
+    pub(super) fn build_predictor(policy: &str) -> Box<dyn Predictor> {
         let policy = PredictPolicy::new(policy).unwrap_or_else(|| serde_json::from_str(policy).unwrap());
         policy.build()
     }

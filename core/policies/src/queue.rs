@@ -105,11 +105,11 @@ pub struct RemainingWork {
 impl RemainingWork {
     #[doc(hidden)]
     pub fn new(left: Duration) -> Self {
-        Self::of_class(left, ClassId(0))
+        Self::with_class(left, ClassId(0))
     }
 
     #[doc(hidden)]
-    /*>>with_class*/ pub fn of_class(work: Duration, class: ClassId) -> Self {
+    pub fn with_class(work: Duration, class: ClassId) -> Self {
         Self { work, class }
     }
 

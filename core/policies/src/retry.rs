@@ -52,7 +52,14 @@ impl Schedule {
     fn backoff(values: KeyedValues<'_>, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
         let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
         let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
-        Box::new(Self { attempts: values.count("attempts"), hedge: None, base: values.micros("base"), cap, factor, rule })
+        Box::new(Self {
+            attempts: values.count("attempts"),
+            hedge: None,
+            base: values.micros("base"),
+            cap,
+            factor,
+            rule,
+        })
     }
 
     /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after the draw would put all late retries at the same instant.

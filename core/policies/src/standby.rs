@@ -42,8 +42,13 @@ impl Default for Spare {
 
 impl Spare {
     /// Returns the span of writes that are lost if a unit fails at `failed_at`: the recovery point.
-    /*>>data_loss*/ pub fn lacks(&self, failed_at: Time) -> Duration {
+    pub fn data_loss(&self, failed_at: Time) -> Duration {
         self.lag + Duration(failed_at.0.checked_rem(self.backup.0).unwrap_or(0))
+    }
+
+    /// The older name of [`Self::data_loss`].
+    pub fn lacks(&self, failed_at: Time) -> Duration {
+        self.data_loss(failed_at)
     }
 }
 

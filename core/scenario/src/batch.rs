@@ -199,10 +199,15 @@ impl BatchJob {
     }
 
     /// Returns the attributes of the tasks of `stage`: the job's priority, and the stage's CPU and memory.
-    /*>>attributes_of*/ pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
+    pub fn attributes_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
         let cpu = Some(stage.cpu);
         let memory = Some(stage.memory);
         TaskTraits { priority: Some(self.priority), cpu, memory, ..TaskTraits::default() }
+    }
+
+    /// The older name of [`Self::attributes_of`].
+    pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
+        self.attributes_of(stage)
     }
 }
 

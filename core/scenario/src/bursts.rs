@@ -33,9 +33,9 @@ impl Bursts {
         bursts.push_cpu(cpu(first)?);
         while let Some(text) = rest {
             let (io, after) = split(text, [')', '）']);
-            let (device, length) = parse_time(io)
-                .map(|length| ("", length))
-                .or_else(|| io.rsplit_once(' ').and_then(|(device, length)| Some((device.trim(), parse_time(length)?))))?;
+            let (device, length) = parse_time(io).map(|length| ("", length)).or_else(|| {
+                io.rsplit_once(' ').and_then(|(device, length)| Some((device.trim(), parse_time(length)?)))
+            })?;
             let (next, remainder) = split(after?, ['(', '（']);
             bursts.push_io(length, device);
             bursts.push_cpu(cpu(next)?);
@@ -74,7 +74,9 @@ mod tests {
 
     #[test]
     fn bursts_round_trip_and_must_alternate() {
-        let round_trip = |text| Some(Bursts::parse(text, |value| value.parse().ok().map(Duration))?.text(|value| value.0.to_string()));
+        let round_trip = |text| {
+            Some(Bursts::parse(text, |value| value.parse().ok().map(Duration))?.text(|value| value.0.to_string()))
+        };
         assert_eq!(round_trip("3(2)2").as_deref(), Some("3 (2) 2"));
         assert_eq!(round_trip("（输入 2）3 ( output  4 )").as_deref(), Some("(输入 2) 3 (output 4)"));
         assert_eq!(round_trip("3 (0) 2").as_deref(), Some("5"));

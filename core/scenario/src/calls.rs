@@ -82,7 +82,8 @@ impl Additions {
     /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a single class name.
     #[doc(hidden)]
     pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
-        let listed = self.workload.get(index).map(|additions| additions.calls.clone()).filter(|calls| !calls.is_empty());
+        let listed =
+            self.workload.get(index).map(|additions| additions.calls.clone()).filter(|calls| !calls.is_empty());
         listed.unwrap_or_else(|| scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect())
     }
 }

@@ -66,11 +66,11 @@ impl Problem {
 
     /// Returns this problem with `outer` prepended to its path.
     fn within(self, outer: impl fmt::Display) -> Self {
-        self.within_any(&outer)
+        self.within_dyn(&outer)
     }
 
     #[cold]
-    /*>>within_dyn*/ fn within_any(mut self, outer: &dyn fmt::Display) -> Self {
+    fn within_dyn(mut self, outer: &dyn fmt::Display) -> Self {
         self.path = if self.path.is_empty() { outer.to_string() } else { format!("{outer}.{}", self.path) };
         self
     }
@@ -106,13 +106,15 @@ impl Scenario {
         }
         self.check_logs(&controls)?;
         compare::check(self)?;
-        let regions = Regions::of(self);
+        let regions = Regions::from_scenario(self);
         self.check_network(&regions)?;
         self.check_policies()?;
-        let largest = LargestNodes::of(self);
+        let largest = LargestNodes::from_scenario(self);
         let mut tasks = 0;
         for (index, source) in self.workload.iter().enumerate() {
-            source.check(self, &largest, &regions, &mut tasks).map_err(|problem| problem.within(index).within("workload"))?;
+            source
+                .check(self, &largest, &regions, &mut tasks)
+                .map_err(|problem| problem.within(index).within("workload"))?;
         }
         if let Some(spec) = &self.batch {
             batch::check(self, spec, &largest, &regions)?;
@@ -122,7 +124,8 @@ impl Scenario {
         self.check_graph()?;
         self.check_faults()?;
         resilience::check(self, &names)?;
-        let check_steps = |steps| script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks);
+        let check_steps =
+            |steps| script::check(self, steps, names.clone(), controls.clone(), &largest, &regions, tasks);
         check_steps(&self.script).map_err(|problem| problem.within("script"))?;
         for (index, alarm) in self.alarms.iter().enumerate() {
             check_steps(&alarm.then).map_err(|problem| problem.within("then").within(index).within("alarms"))?;
@@ -235,7 +238,10 @@ impl Scenario {
                 regions.check_used(to).map_err(add_path)?;
                 let reverse = network.regions.get(to).and_then(|row| row.get(from));
                 if reverse.is_some_and(|reverse| reverse != latency) {
-                    return Err(add_path(Problem::new("", format!("not the same as from {to} to {from}: write it once"))));
+                    return Err(add_path(Problem::new(
+                        "",
+                        format!("not the same as from {to} to {from}: write it once"),
+                    )));
                 }
             }
         }
@@ -245,7 +251,7 @@ impl Scenario {
             parts::check_range("latitude", coordinates.latitude, -90.0, 90.0).map_err(add_path)?;
             parts::check_range("longitude", coordinates.longitude, -180.0, 180.0).map_err(add_path)?;
         }
-        regions.check("region", network.region.as_deref(), RegionRule::Used).map_err(add_path)
+        regions.check("region", network.region.as_deref(), RegionRule::Any).map_err(add_path)
     }
 
     /// Checks the control plane, and returns the names of its nodes.

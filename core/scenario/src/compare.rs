@@ -33,12 +33,14 @@ impl super::Scenario {
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
-        std::iter::once(current.clone()).chain(others.iter().map(|other| other.clone().with_settings_of(current))).collect()
+        std::iter::once(current.clone())
+            .chain(others.iter().map(|other| other.clone().with_settings_of(current)))
+            .collect()
     }
 
     /// Returns this scenario with the same load and faults under `protocols`. Several protocols run side by side, and `n1` becomes the first leader unless the script already forces an election. The summary and expectations are removed, as is anything that one of the protocols does not support.
     #[must_use]
-    /*>>with_protocols*/ pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
+    pub fn with_protocols(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };
         let control = match self.control.as_ref().filter(|current| current.key() != first.key()) {
             Some(current) => first.clone().with_settings_of(current),
@@ -59,5 +61,11 @@ impl super::Scenario {
             scenario.script.insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });
         }
         scenario
+    }
+
+    /// The older name of [`Self::with_protocols`].
+    #[must_use]
+    pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
+        self.with_protocols(protocols)
     }
 }

@@ -11,7 +11,7 @@ use crate::repair::escape_json;
 use crate::{Binding, Call, Distribution, Problem, Scenario, ServiceTime, is_default, to_yaml};
 use serde::{Deserialize, Serialize, Serializer};
 use switchyard_base::clock::Duration;
-use switchyard_base::yaml::parse_own;
+use switchyard_base::yaml::parse_trusted;
 
 /// The complete contents of a scenario file.
 ///
@@ -226,7 +226,10 @@ impl Additions {
     }
 }
 
-struct Document<'a>{ scenario: &'a Scenario, additions: &'a Additions }
+struct Document<'a> {
+    scenario: &'a Scenario,
+    additions: &'a Additions,
+}
 
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -235,8 +238,8 @@ impl Serialize for Document<'_> {
         }
         let texts = [serde_json::to_string(self.scenario), serde_json::to_string(self.additions)];
         let [scenario, additions] = texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
-        let mut root = parse_own(&scenario);
-        tree::ROOT.merge(&mut root, parse_own(&additions));
+        let mut root = parse_trusted(&scenario);
+        tree::ROOT.merge(&mut root, parse_trusted(&additions));
         root.serialize(serializer)
     }
 }

@@ -58,7 +58,10 @@ pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay,
     Rollout, Slow, Step,
 };
-pub use metric::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+pub use metric::{
+    BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS, FIGURES,
+    RESILIENCE_FIGURES, RESILIENCE_METRICS, RUN_METRICS,
+};
 pub use notes::Note;
 pub use policies::Policies;
 #[doc(hidden)]
@@ -626,8 +629,13 @@ impl Scenario {
 
 impl Source {
     /// Creates a source with an explicit list of `tasks`.
-    /*>>from_tasks*/ pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
+    pub fn from_tasks(class: String, tasks: Vec<TaskSpec>) -> Self {
         Self { class, tasks, ..Self::default() }
+    }
+
+    /// The older name of [`Self::from_tasks`].
+    pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
+        Self::from_tasks(class, tasks)
     }
 }
 

@@ -8,7 +8,7 @@ use switchyard_base::hint::hint;
 use switchyard_trace::predicate::plain_name;
 
 /// Names of the metrics of the whole run.
-/*>>RUN_METRICS*/ pub const FIGURES: &[&str] = &[
+pub const RUN_METRICS: &[&str] = &[
     "makespan",
     "throughput",
     "utilisation",
@@ -45,16 +45,19 @@ use switchyard_trace::predicate::plain_name;
     "control.broken",
 ];
 
+/// The older name of [`RUN_METRICS`].
+pub use self::RUN_METRICS as FIGURES;
+
 /// Metrics of completed tasks, with the prefix `all.` or `classes.NAME.`.
 const SUMMARY: &[&str] = &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
-/*>>DISTRIBUTIONS*/ const STATS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
-/*>>STATISTICS*/ const STAT: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
+const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
+const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
 /// Metrics of the probe client, with the prefix `probe.`.
 const PROBE: &[&str] =
     &["answered", "longest_outage", "total_outage", "messages", "disk_writes", "round_trips", "lost"];
 /// Metrics of runs with clients, a detector, healing rules or redundancy, grouped by prefix. A full name is `prefix.metric`.
-/*>>RESILIENCE_METRICS*/ pub const RESILIENCE_FIGURES: [(&str, &[&str]); 4] = [
+pub const RESILIENCE_METRICS: [(&str, &[&str]); 4] = [
     (
         "clients",
         &[
@@ -87,8 +90,11 @@ const PROBE: &[&str] =
     ),
     ("availability", &["measured", "formula", "nines", "downtime", "outages", "mttr", "failovers", "rpo", "price"]),
 ];
+
+/// The older name of [`RESILIENCE_METRICS`].
+pub use self::RESILIENCE_METRICS as RESILIENCE_FIGURES;
 /// Metrics of runs with autoscalers or sharded data, grouped by prefix. A full name is `prefix.metric`.
-/*>>ELASTIC_METRICS*/ pub const ELASTIC_FIGURES: [(&str, &[&str]); 3] = [
+pub const ELASTIC_METRICS: [(&str, &[&str]); 3] = [
     ("bill", &["total", "node_hours"]),
     ("pools", &["nodes", "peak", "added", "removed", "replaced", "reclaimed"]),
     (
@@ -106,12 +112,21 @@ const PROBE: &[&str] =
         ],
     ),
 ];
+
+/// The older name of [`ELASTIC_METRICS`].
+pub use self::ELASTIC_METRICS as ELASTIC_FIGURES;
 /// Metrics of runs with batch jobs, grouped by prefix. A full name is `prefix.metric`.
-/*>>BATCH_METRICS*/ pub const BATCH_FIGURES: [(&str, &[&str]); 1] =
+pub const BATCH_METRICS: [(&str, &[&str]); 1] =
     [("batch", &["done", "turnaround", "preempted", "wasted", "copies", "copies_won", "locality"])];
+
+/// The older name of [`BATCH_METRICS`].
+pub use self::BATCH_METRICS as BATCH_FIGURES;
 /// Metrics of runs with `disks`, grouped by prefix. A full name is `prefix.metric`.
-/*>>DISK_METRICS*/ pub const DISK_FIGURES: [(&str, &[&str]); 1] =
+pub const DISK_METRICS: [(&str, &[&str]); 1] =
     [("disks", &["corrupted", "repaired", "truncated", "down", "discarded_results", "wrong_results", "broken"])];
+
+/// The older name of [`DISK_METRICS`].
+pub use self::DISK_METRICS as DISK_FIGURES;
 /// Metrics of one batch job, with the prefix `jobs.NAME.`.
 const JOB: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
@@ -149,9 +164,11 @@ impl Scenario {
                 check_summary(rest)
             }
             ["probe", metric] if self.compare.is_some() => check_one_of("metric", metric, PROBE.to_vec()),
-            ["probe", "latency", statistic] if self.compare.is_some() => check_one_of("statistic", statistic, STAT.to_vec()),
-            ["clients" | "requests", "latency", statistic] => check_one_of("statistic", statistic, STAT.to_vec()),
-            ["control", "failover", statistic] => check_one_of("statistic", statistic, STAT.to_vec()),
+            ["probe", "latency", statistic] if self.compare.is_some() => {
+                check_one_of("statistic", statistic, STATISTICS.to_vec())
+            }
+            ["clients" | "requests", "latency", statistic] => check_one_of("statistic", statistic, STATISTICS.to_vec()),
+            ["control", "failover", statistic] => check_one_of("statistic", statistic, STATISTICS.to_vec()),
             ["failures", reason] => check_one_of("metric", reason, Failure::ALL.map(|entry| entry.1).to_vec()),
             ["layers", class, metric] => {
                 check_one_of("class", class, self.classes()).and(check_one_of("metric", metric, LAYER.to_vec()))
@@ -160,11 +177,11 @@ impl Scenario {
                 check_one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
             }
             [prefix, metric]
-                if let Some((_, candidates)) = RESILIENCE_FIGURES
+                if let Some((_, candidates)) = RESILIENCE_METRICS
                     .iter()
-                    .chain(&ELASTIC_FIGURES)
-                    .chain(&BATCH_FIGURES)
-                    .chain(&DISK_FIGURES)
+                    .chain(&ELASTIC_METRICS)
+                    .chain(&BATCH_METRICS)
+                    .chain(&DISK_METRICS)
                     .find(|group| group.0 == prefix) =>
             {
                 check_metric(&format!("{prefix}."), metric, candidates)
@@ -196,7 +213,7 @@ impl Scenario {
                     ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
                 // These are listed separately, because they are read from the simulation itself and not from a view of it.
                 let from_world = ["tally.interrupted", "control.failovers", "control.failover.max", "control.reads"];
-                check_metric("", name, &[FIGURES, &from_world, &examples].concat())
+                check_metric("", name, &[RUN_METRICS, &from_world, &examples].concat())
             }
         }
     }
@@ -228,9 +245,12 @@ impl NodeSpec {
 fn check_summary(rest: &[&str]) -> Result<(), String> {
     match rest {
         [metric] if SUMMARY.contains(metric) => Ok(()),
-        [stat, statistic] if STATS.contains(stat) => check_one_of("statistic", statistic, STAT.to_vec()),
-        [metric, ..] => check_one_of("metric of tasks", metric, [STATS, SUMMARY].concat()).and_then(|()| {
-            Err(format!("{metric} has several statistics: write {metric}.mean, or another of {}", STAT.join(", ")))
+        [stat, statistic] if DISTRIBUTIONS.contains(stat) => check_one_of("statistic", statistic, STATISTICS.to_vec()),
+        [metric, ..] => check_one_of("metric of tasks", metric, [DISTRIBUTIONS, SUMMARY].concat()).and_then(|()| {
+            Err(format!(
+                "{metric} has several statistics: write {metric}.mean, or another of {}",
+                STATISTICS.join(", ")
+            ))
         }),
         [] => Err("expected a metric after the dot, such as turnaround.mean".to_owned()),
     }

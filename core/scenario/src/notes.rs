@@ -73,7 +73,7 @@ impl RunConfig {
     #[doc(hidden)]
     pub fn unread_queue_params(&self) -> Vec<&'static str> {
         let cx = Context::new(&self.scenario, &self.additions, &self.scenario.policies, std::iter::empty());
-        let queue = policies::PolicyUse::of("policies.queue", &self.scenario.policies.queue);
+        let queue = policies::PolicyUse::new("policies.queue", &self.scenario.policies.queue);
         policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
     }
 
@@ -128,8 +128,9 @@ impl<'a> Context<'a> {
             || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
         let policy_uses = policies::policy_uses(scenario, policies, &steps);
-        let has_policy =
-            |family, predicate: &dyn Fn(&str) -> bool| policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key));
+        let has_policy = |family, predicate: &dyn Fn(&str) -> bool| {
+            policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key))
+        };
         Self {
             scenario,
             additions,

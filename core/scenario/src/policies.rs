@@ -141,9 +141,26 @@ impl Policies {
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
         let mut policies = self.clone();
         policies.replace_autoscaler(None);
-        let Self { queue, balance, place: placement, predict, detector, client, retry, guard, admit, heal, standby, .. } = policies;
-        let required =
-            [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(placement), Input::SetPredict(predict)];
+        let Self {
+            queue,
+            balance,
+            place: placement,
+            predict,
+            detector,
+            client,
+            retry,
+            guard,
+            admit,
+            heal,
+            standby,
+            ..
+        } = policies;
+        let required = [
+            Input::SetQueue(queue),
+            Input::SetBalance(balance),
+            Input::SetPlace(placement),
+            Input::SetPredict(predict),
+        ];
         let optional = [
             detector.map(Input::SetDetect),
             client.map(Input::SetClient),
@@ -225,7 +242,10 @@ impl<'de> DeserializeSeed<'de> for FirstKey {
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         let key = String::deserialize(deserializer)?;
-        FIRST_KEYS.into_iter().find(|candidate| *candidate == key).ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
+        FIRST_KEYS
+            .into_iter()
+            .find(|candidate| *candidate == key)
+            .ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
     }
 }
 
@@ -242,7 +262,7 @@ impl<'de> Visitor<'de> for FirstKey {
 
     fn visit_map<A: MapAccess<'de>>(self, mut rest: A) -> Result<DetectSpec, A::Error> {
         let first = rest.next_key_seed(self)?;
-        let map = MapAccessDeserializer::new(Reread { first, rest });
+        let map = MapAccessDeserializer::new(PeekedMap { first, rest });
         match first.and_then(DetectPolicy::new) {
             Some(_) => DetectPolicy::deserialize(map).map(DetectSpec::Policy),
             None => Detect::deserialize(map).map(DetectSpec::Timeout),
@@ -251,12 +271,12 @@ impl<'de> Visitor<'de> for FirstKey {
 }
 
 /// A map whose first key was read already.
-/*>>PeekedMap*/ struct Reread<A> {
+struct PeekedMap<A> {
     first: Option<&'static str>,
     rest: A,
 }
 
-impl<'de, A: MapAccess<'de>> MapAccess<'de> for Reread<A> {
+impl<'de, A: MapAccess<'de>> MapAccess<'de> for PeekedMap<A> {
     type Error = A::Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {

@@ -83,13 +83,13 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(parse_tree(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
     }
 
     /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released).map(|config| config.scenario)
     }
 
     /// Returns a copy of this scenario with `overrides` applied, as in [`Scenario::parse_with`].
@@ -105,7 +105,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path but no line.
     pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        change(self.into(), overrides, Keys::Released).map(|config| config.scenario)
+        apply_overrides(self.into(), overrides, Keys::Released).map(|config| config.scenario)
     }
 }
 
@@ -123,13 +123,13 @@ impl RunConfig {
     /// # Errors
     /// Returns an error if the text or an override is invalid. An error in an override has a path but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(parse_tree(&repair_yaml(text))?, overrides, Keys::All)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::All)
     }
 
     /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::All)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::All)
     }
 
     /// Returns whether `text` deserialises as a scenario file, without validating it.
@@ -143,7 +143,7 @@ impl RunConfig {
     /// # Errors
     /// Returns an error if an override or the resulting configuration is invalid. The error has a path but no line.
     pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        change(self, overrides, Keys::All)
+        apply_overrides(self, overrides, Keys::All)
     }
 }
 
@@ -154,7 +154,7 @@ enum Keys {
     All,
 }
 
-/*>>apply_overrides*/ fn change(mut config: RunConfig, overrides: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+fn apply_overrides(mut config: RunConfig, overrides: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
     let take = |source: &mut Source| std::mem::take(&mut source.tasks);
@@ -164,7 +164,7 @@ enum Keys {
     });
     let json = serde_json::to_string(&config).expect("scenarios have text keys");
     let json = escape_json(&json);
-    let changed = read_with(&mut yaml::parse_own(&json), overrides, keys).and_then(|mut config| {
+    let changed = read_with(&mut yaml::parse_trusted(&json), overrides, keys).and_then(|mut config| {
         if let Some((tasks, additions)) = set_aside {
             config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
             config.additions.workload = additions;
@@ -178,7 +178,11 @@ enum Keys {
 }
 
 /// Applies `overrides` to a YAML tree, then deserialises and validates it.
-/*>>read_and_check*/ fn finish<'a>(mut root: Node<'a>, overrides: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+fn read_and_check<'a>(
+    mut root: Node<'a>,
+    overrides: &[(&str, &'a str)],
+    keys: Keys,
+) -> Result<RunConfig, ScenarioError> {
     let config = read_with(&mut root, overrides, keys)?;
     config.check().map_err(|problem| locate_problem(problem, &root, overrides))?;
     Ok(config)
@@ -244,7 +248,9 @@ fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
         let size_mb = text.len() / 1_000_000;
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!("the text has {size_mb} MB: expected at most {limit_mb} MB")));
+        return Err(ScenarioError::without_position(format!(
+            "the text has {size_mb} MB: expected at most {limit_mb} MB"
+        )));
     }
     Ok(yaml::parse(text)?)
 }
@@ -314,7 +320,8 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
                 let Some((index, remainder)) = step else {
                     let segment = rest.split('.').next().unwrap_or(rest);
                     let count = items.len();
-                    let message = format!("{:?} is not an index in a list of {count}: indexes start at 0", short(segment));
+                    let message =
+                        format!("{:?} is not an index in a list of {count}: indexes start at 0", short(segment));
                     return Err(to_error(message));
                 };
                 rest = remainder;

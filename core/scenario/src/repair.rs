@@ -19,7 +19,7 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let text = strip_fence(text).replace(NO_BREAK, " ");
-    let replace_tabs = has_tabs && widths_do_not_matter(text.lines().map(|line| (line, &line[..indent_len(line)])));
+    let replace_tabs = has_tabs && is_tab_width_irrelevant(text.lines().map(|line| (line, &line[..indent_len(line)])));
     let mut clean = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let (indentation, rest) = line.split_at(indent_len(line));
@@ -35,7 +35,8 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
 
 /// Escapes the characters that JSON strings may contain literally but YAML strings may not.
 pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
-    let needs_escape = |ch: char| matches!(ch, '\u{7f}'..='\u{84}' | '\u{86}'..='\u{9f}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}');
+    let needs_escape =
+        |ch: char| matches!(ch, '\u{7f}'..='\u{84}' | '\u{86}'..='\u{9f}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}');
     if !json.contains(needs_escape) {
         return Cow::Borrowed(json);
     }
@@ -65,7 +66,7 @@ pub fn strip_fence(text: &str) -> Cow<'_, str> {
     Cow::Owned(format!("{}{inside}\n", "\n".repeat(skipped_lines)))
 }
 
-/*>>is_tab_width_irrelevant*/ fn widths_do_not_matter<'a>(lines: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
+fn is_tab_width_irrelevant<'a>(lines: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     let mut last = "";
     let mut lines = lines.filter(|(line, _)| !line.trim().is_empty());
     lines.all(|(_, indentation)| {

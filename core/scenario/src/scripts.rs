@@ -34,7 +34,7 @@ impl Policies {
             Role::Retry => self.retry = Some(scripted(script)),
             _ => drop(self.replace_autoscaler(Some(script))),
         }
-        if let Some(prerequisite) = Prerequisite::of(role) {
+        if let Some(prerequisite) = Prerequisite::for_role(role) {
             (prerequisite.apply)(self);
         }
     }
@@ -42,7 +42,7 @@ impl Policies {
     /// Returns the extra setting that [`Self::set_script`] changes for `role`, as a path and value for overriding a file.
     #[doc(hidden)]
     pub fn script_override(role: Role) -> Option<(&'static str, &'static str)> {
-        Prerequisite::of(role).map(|prerequisite| prerequisite.as_override)
+        Prerequisite::for_role(role).map(|prerequisite| prerequisite.as_override)
     }
 }
 
@@ -53,12 +53,15 @@ struct Prerequisite {
 }
 
 impl Prerequisite {
-    /*>>for_role*/ fn of(role: Role) -> Option<Self> {
+    fn for_role(role: Role) -> Option<Self> {
         Some(match role {
-            Role::Balance => {
-                Self { as_override: ("policies.place", "balancer"), apply: |policies| policies.place = Policies::default().place }
+            Role::Balance => Self {
+                as_override: ("policies.place", "balancer"),
+                apply: |policies| policies.place = Policies::default().place,
+            },
+            Role::Place => {
+                Self { as_override: ("policies.binding", "late"), apply: |policies| policies.binding = Binding::Late }
             }
-            Role::Place => Self { as_override: ("policies.binding", "late"), apply: |policies| policies.binding = Binding::Late },
             _ => return None,
         })
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::order::Gather as _;
 
 /// Short aliases for Kubernetes label keys, as in `switchyard cluster`.
-/*>>LABEL_ALIASES*/ const SHORT: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
+const LABEL_ALIASES: [(&str, &str); 2] = [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
 #[derive(Clone, Copy)]
 #[doc(hidden)]
@@ -31,7 +31,7 @@ pub struct NodeGroup {
 }
 
 impl NodeGroup {
-    /*>>from_spec*/ pub fn of(spec: &NodeSpec) -> Self {
+    pub fn from_spec(spec: &NodeSpec) -> Self {
         let needs_alias = |name: &&String| spec.count == 1 && !name.ends_with(|last: char| last.is_ascii_digit());
         Self { name: spec.name.clone(), alias: spec.name.as_ref().filter(needs_alias).map(|name| format!("{name}1")) }
     }
@@ -54,12 +54,12 @@ impl<'a> Selector<'a> {
 
     /// Returns whether the selector matches a worker in `group` with `labels`.
     pub fn matches(self, group: &NodeGroup, labels: &BTreeMap<String, String>) -> bool {
-        self.is_given_by(group, &|key| labels.get(key).map(String::as_str))
+        self.matches_with(group, &|key| labels.get(key).map(String::as_str))
     }
 
     /// Returns whether the selector matches worker `name` of `spec`, including the labels implied by its name and region.
     pub fn matches_node(self, name: &str, spec: &NodeSpec) -> bool {
-        self.is_given_by(&NodeGroup::of(spec), &|key| match (spec.labels.get(key), key) {
+        self.matches_with(&NodeGroup::from_spec(spec), &|key| match (spec.labels.get(key), key) {
             (Some(value), _) => Some(value),
             (None, HOSTNAME) => Some(name),
             (None, REGION) => spec.region.as_deref(),
@@ -72,10 +72,11 @@ impl<'a> Selector<'a> {
         matches!(self, Self::Name(name) if region == Some(name))
     }
 
-    /*>>matches_with*/ fn is_given_by<'b>(self, group: &NodeGroup, value_of: &dyn Fn(&str) -> Option<&'b str>) -> bool {
+    fn matches_with<'b>(self, group: &NodeGroup, value_of: &dyn Fn(&str) -> Option<&'b str>) -> bool {
         match self {
             Self::Label(key, value) => {
-                let long = || SHORT.iter().find(|(short, _)| *short == key).and_then(|(_, long)| value_of(long));
+                let long =
+                    || LABEL_ALIASES.iter().find(|(short, _)| *short == key).and_then(|(_, long)| value_of(long));
                 value_of(key).or_else(long) == Some(value)
             }
             Self::Name(name) => group.is_named(name) || value_of(REGION) == Some(name),
@@ -96,7 +97,8 @@ impl Scenario {
         for text in texts.iter().filter(|text| unresolved.remove(text)) {
             let selector = Selector::parse(text).ok_or(text)?;
             let specs = self.nodes.iter().flat_map(|spec| std::iter::repeat_n(spec, spec.count.into()));
-            let mut found = specs.enumerate().filter(|(index, spec)| selector.matches_node(&names[*index], spec)).peekable();
+            let mut found =
+                specs.enumerate().filter(|(index, spec)| selector.matches_node(&names[*index], spec)).peekable();
             found.peek().ok_or(text)?;
             selected.extend(found.map(|(index, _)| index));
         }
@@ -135,7 +137,7 @@ impl Input {
 
     /// Returns whether the input is a fault that applies in the same way to control nodes and workers.
     #[doc(hidden)]
-    /*>>applies_to_any_node*/ pub fn strikes_any_node(&self) -> bool {
+    pub fn applies_to_any_node(&self) -> bool {
         matches!(self, Self::Crash(_) | Self::Restart(_) | Self::Pause(_) | Self::Resume(_))
             || matches!(self, Self::Isolate(_) | Self::Partition(_) | Self::Cut(_) | Self::Impair(_))
     }

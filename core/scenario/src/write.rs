@@ -6,7 +6,7 @@ use super::Scenario;
 use super::repair::escape_json;
 use serde::Serialize;
 use std::fmt::Write;
-use switchyard_base::yaml::{Node, Value, parse, parse_own};
+use switchyard_base::yaml::{Node, Value, parse, parse_trusted};
 
 /// Maximum width, including indentation, of a map or list that is written on one line.
 const WIDTH_MAX: usize = 110;
@@ -23,15 +23,15 @@ impl Scenario {
 pub fn to_yaml(data: &impl Serialize) -> String {
     let json = serde_json::to_string(data).expect("scenarios have text keys and finite numbers");
     let json = escape_json(&json);
-    let root = parse_own(&json);
+    let root = parse_trusted(&json);
     let mut out = String::new();
     match &root.value {
         Value::Map(pairs) => {
             for pair in pairs {
-                entry(&mut out, 0, &pair.key, &pair.node, Layout::Open);
+                write_entry(&mut out, 0, &pair.key, &pair.node, Layout::Block);
             }
         }
-        _ => out = flow(&root) + "\n",
+        _ => out = format_flow_style(&root) + "\n",
     }
     out
 }
@@ -39,38 +39,38 @@ pub fn to_yaml(data: &impl Serialize) -> String {
 /// Serialises `data` as YAML on a single line.
 #[doc(hidden)]
 pub fn to_inline_yaml(data: &impl Serialize) -> String {
-    flow(&parse_own(&escape_json(&serde_json::to_string(data).expect("plain data has text keys"))))
+    format_flow_style(&parse_trusted(&escape_json(&serde_json::to_string(data).expect("plain data has text keys"))))
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum Layout {
     /// One entry per line, even if all would fit on one.
-    /*>>Block*/ Open,
+    Block,
     /// A single line if the value fits.
-    /*>>Compact*/ Tight,
+    Compact,
 }
 
 /// Writes `key: value` from the current column on, and ends the line.
-/*>>write_entry*/ fn entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
+fn write_entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
     let key = format_string(key);
-    if (layout == Layout::Tight || is_leaf(node))
+    if (layout == Layout::Compact || is_leaf(node))
         && let Some(line) = in_one_line(node, indent + key.len() + 2)
     {
         let _ = writeln!(out, "{key}: {line}");
         return;
     }
     let _ = writeln!(out, "{key}:");
-    block(out, indent + 2, node);
+    write_block(out, indent + 2, node);
 }
 
 /// Writes a map or list with one indented entry per line.
-/*>>write_block*/ fn block(out: &mut String, indent: usize, node: &Node) {
+fn write_block(out: &mut String, indent: usize, node: &Node) {
     let pad = " ".repeat(indent);
     match &node.value {
         Value::Map(pairs) => {
             for pair in pairs {
                 out.push_str(&pad);
-                entry(out, indent, &pair.key, &pair.node, Layout::Tight);
+                write_entry(out, indent, &pair.key, &pair.node, Layout::Compact);
             }
         }
         Value::List(items) => {
@@ -83,13 +83,13 @@ enum Layout {
                     // The first entry goes on the dash's line, so remove its indentation.
                     (Value::Map(_), None) => {
                         let start = out.len();
-                        block(out, indent + 2, item);
+                        write_block(out, indent + 2, item);
                         out.replace_range(start..start + indent + 2, "");
                     }
                     (_, None) => {
                         out.truncate(out.trim_end().len());
                         out.push('\n');
-                        block(out, indent + 2, item);
+                        write_block(out, indent + 2, item);
                     }
                 }
             }
@@ -101,12 +101,12 @@ enum Layout {
 /// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after `column`.
 fn in_one_line(node: &Node, column: usize) -> Option<String> {
     if is_leaf(node) {
-        return Some(flow(node));
+        return Some(format_flow_style(node));
     }
     if !is_simple(node) {
         return None;
     }
-    let line = flow(node);
+    let line = format_flow_style(node);
     (column + line.chars().count() <= WIDTH_MAX).then_some(line)
 }
 
@@ -128,7 +128,7 @@ fn is_simple(node: &Node) -> bool {
     }
 }
 
-/*>>format_flow_style*/ fn flow(node: &Node) -> String {
+fn format_flow_style(node: &Node) -> String {
     match &node.value {
         Value::Null => "null".to_owned(),
         Value::Bool(value) => value.to_string(),
@@ -136,9 +136,10 @@ fn is_simple(node: &Node) -> bool {
         Value::Negative(value) => value.to_string(),
         Value::Real(value) => format_float(*value),
         Value::Text(value) => format_string(value),
-        Value::List(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
+        Value::List(items) => format!("[{}]", items.iter().map(format_flow_style).collect::<Vec<_>>().join(", ")),
         Value::Map(pairs) => {
-            let pairs = pairs.iter().map(|pair| format!("{}: {}", format_string(&pair.key), flow(&pair.node)));
+            let pairs =
+                pairs.iter().map(|pair| format!("{}: {}", format_string(&pair.key), format_flow_style(&pair.node)));
             format!("{{{}}}", pairs.collect::<Vec<_>>().join(", "))
         }
     }

@@ -83,7 +83,8 @@ fn classify(variable: &Expr, name: &str, parents: &[ASTNode], script_functions: 
         }
         _ => (variable, parents, (0, None)),
     };
-    let is_implemented = |name: &str, count: usize| METHODS.contains(&(name, count)) && !script_functions.contains(&name);
+    let is_implemented =
+        |name: &str, count: usize| METHODS.contains(&(name, count)) && !script_functions.contains(&name);
     let action = match (method, parents.last()) {
         (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
         (Some(method), _) => {

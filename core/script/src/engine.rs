@@ -89,7 +89,8 @@ fn use_variable(name: &str, local: Option<&Dynamic>) -> Result<Option<Dynamic>, 
     context::with(|context| {
         context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
-        let constant = tables.and_then(|tables| tables.constants.iter().rfind(|(constant_name, _)| constant_name == name));
+        let constant =
+            tables.and_then(|tables| tables.constants.iter().rfind(|(constant_name, _)| constant_name == name));
         let constant = constant.map(|(_, value)| value);
         let cost = local.or(constant).map_or(Some(0), data::copy_cost);
         let cost = cost.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;

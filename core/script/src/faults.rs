@@ -54,7 +54,7 @@ pub fn words(text: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-/*>>with_position*/ fn at(position: Position, mut fault: Fault) -> Fault {
+fn with_position(position: Position, mut fault: Fault) -> Fault {
     fault.line = position.line().unwrap_or(0) as u32;
     fault.column = position.position().unwrap_or(0) as u32;
     fault
@@ -89,21 +89,23 @@ impl Source<'_> {
             (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
             (ParseErrorType::MissingToken(token, _), _) => new_fault(&format!("{token:?} is missing here")),
             (ParseErrorType::UnexpectedEOF, _) => new_fault("the script ends in the middle of a statement"),
-            (ParseErrorType::ExprTooDeep, _) => new_fault("this expression is nested too deeply: name its parts with let"),
+            (ParseErrorType::ExprTooDeep, _) => {
+                new_fault("this expression is nested too deeply: name its parts with let")
+            }
             (ParseErrorType::AssignmentToConstant(name), _) => self.constant_fault(&name),
             (ParseErrorType::Reserved(word) | ParseErrorType::BadInput(LexError::UnexpectedInput(word)), _) => {
                 new_fault(&format!("{:?} cannot stand here", short(&word)))
             }
             (other, _) => new_fault(&format!("syntax error: {}", cut(&other.to_string(), QUOTED_ERROR_MAX))),
         };
-        let mut fault = at(position, fault);
+        let mut fault = with_position(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
         fault
     }
 
     /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token, which is usually on a later line.
     fn missing_semicolon(&self, position: Position) -> Fault {
-        let mut fault = at(position, Fault::new(0, format!("{:?} is missing here", ";")));
+        let mut fault = with_position(position, Fault::new(0, format!("{:?} is missing here", ";")));
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
@@ -122,7 +124,8 @@ impl Source<'_> {
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields.map(|record| record.name()).find(|record| words(self.text).any(|word| word == *record));
         let others: Vec<_> = words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
-        let is_assignment = line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
+        let is_assignment =
+            line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
         if line.contains('|') && !line.contains("||") && words(self.text).filter(|word| *word == name).count() > 1 {
             return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
         }
@@ -147,8 +150,9 @@ impl Source<'_> {
         let allowed = context.operations_allowed;
         let new_fault = |message: String| Fault::new(0, message);
         let fault = match error {
-            Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>())
-                .unwrap_or_else(|| new_fault(format!("the script threw {:?}", cut(&thrown.to_string(), QUOTED_ERROR_MAX)))),
+            Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>()).unwrap_or_else(|| {
+                new_fault(format!("the script threw {:?}", cut(&thrown.to_string(), QUOTED_ERROR_MAX)))
+            }),
             Error::ErrorTerminated(..) => {
                 new_fault(format!("more than {allowed} operations in one call: does a loop never end?"))
             }
@@ -170,11 +174,14 @@ impl Source<'_> {
             }
             other => {
                 let text = other.to_string();
-                new_fault(format!("the script failed: {}", cut(text.rsplit_once(" (line").map_or(&*text, |(message, _)| message), QUOTED_ERROR_MAX)))
+                new_fault(format!(
+                    "the script failed: {}",
+                    cut(text.rsplit_once(" (line").map_or(&*text, |(message, _)| message), QUOTED_ERROR_MAX)
+                ))
             }
         };
         let has_position = !error.is_system_exception() && !error.position().is_none();
-        at(if has_position { error.position() } else { context.position }, fault)
+        with_position(if has_position { error.position() } else { context.position }, fault)
     }
 
     /// Reports an unknown function or wrong argument types. `signature` has the form `name (type, type)`.
@@ -189,7 +196,8 @@ impl Source<'_> {
         if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
             Fault::new(0, format!("wrong type: {name} does not take {types}"))
         } else {
-            Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest_word(name, &function_names))
+            Fault::new(0, format!("there is no function {:?}", short(name)))
+                .fixing(name, nearest_word(name, &function_names))
         }
     }
 }

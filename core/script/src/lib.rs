@@ -85,5 +85,7 @@ fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool
         }
         Ok(programs[0].call(engine, call))
     };
-    ENGINE.with_borrow_mut(|engine| PROGRAMS.with_borrow_mut(|programs| run(engine, programs))).unwrap_or_else(Reply::Failed)
+    ENGINE
+        .with_borrow_mut(|engine| PROGRAMS.with_borrow_mut(|programs| run(engine, programs)))
+        .unwrap_or_else(Reply::Failed)
 }

@@ -117,7 +117,8 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let min = number(&min)?;
     let max = number(&max)?;
     let declared = context::with(|context| {
-        let top_level = context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        let top_level =
+            context.top_level.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
         let name = top_level.current_constant.take()?;
         let value = top_level.params.iter().find(|(key, _)| *key == name).map_or(default, |(_, value)| *value);
         top_level.sliders.push(Slider::new(name.clone(), [value, min, max], is_integer));

@@ -17,7 +17,7 @@ const SOURCE_MAX: usize = 20_000;
 /// The maximum number of operations in top-level code.
 const TOP_OPERATIONS_MAX: u64 = 10_000;
 /// The maximum number of entries in the initial state.
-/*>>INITIAL_STATE_MAX*/ const FIRST_STATE_MAX: u64 = 1_000;
+const INITIAL_STATE_MAX: u64 = 1_000;
 /// The fixed overhead of a call, in operations.
 const CALL_OPERATIONS: u64 = 20;
 
@@ -54,8 +54,8 @@ impl Program {
         let (result, context) = context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
         result.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
-        if variables.map(|(.., value)| size(value)).sum::<u64>() > FIRST_STATE_MAX {
-            return Err(too_large(FIRST_STATE_MAX));
+        if variables.map(|(.., value)| size(value)).sum::<u64>() > INITIAL_STATE_MAX {
+            return Err(too_large(INITIAL_STATE_MAX));
         }
         let sliders = context.top_level.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
@@ -103,10 +103,10 @@ impl Program {
     }
 
     pub fn call(&self, engine: &Engine, call: Call<'_>) -> Reply {
-        let Call { function, arguments, state, chance: seed, operations: operations_allowed } = call;
+        let Call { function, arguments, state, random_seed: seed, operations: operations_allowed } = call;
         let mut scope = Scope::new();
         for (index, name) in self.state_names.iter().enumerate() {
-            scope.push(name.as_str(), StateProxy::of_variable(index));
+            scope.push(name.as_str(), StateProxy::for_variable(index));
         }
         let signature = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
@@ -183,7 +183,8 @@ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
             is_function: false,
         })
     });
-    let mut unused_names: Vec<_> = functions.chain(variables).filter(|candidate| !used.iter().any(|name| *name == candidate.name)).collect();
+    let mut unused_names: Vec<_> =
+        functions.chain(variables).filter(|candidate| !used.iter().any(|name| *name == candidate.name)).collect();
     unused_names.sort_by_key(|candidate| candidate.line);
     unused_names
 }

@@ -23,7 +23,7 @@ pub struct StateProxy {
 }
 
 impl StateProxy {
-    /*>>for_variable*/ pub fn of_variable(index: usize) -> Self {
+    pub fn for_variable(index: usize) -> Self {
         Self { path: vec![Key::Index(index)], access: Access { depth: 0, action: Action::Read }, is_announced: false }
     }
 

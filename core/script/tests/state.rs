@@ -50,7 +50,7 @@ fn through_bytes(request: Request<'_>) -> Reply {
 
 #[derive(Clone)]
 struct Instance {
-    /*>>interpreter*/ ask: Interpreter,
+    interpreter: Interpreter,
     source: String,
     state: State,
 }
@@ -58,7 +58,7 @@ struct Instance {
 impl Instance {
     fn new(interpreter: Interpreter, source: String) -> Self {
         match interpreter(Request { source: &source, params: Cow::default(), call: None }) {
-            Reply::Outline(outline) => Self { ask: interpreter, source, state: State::new(outline.state) },
+            Reply::Outline(outline) => Self { interpreter, source, state: State::new(outline.state) },
             other => panic!("{source}: {other:?}"),
         }
     }
@@ -67,9 +67,14 @@ impl Instance {
     fn call(&mut self, function: &str, argument: i64) -> Result<CallResult, String> {
         let state = std::mem::take(&mut self.state);
         let seed = (!function.starts_with("peek")).then_some(1);
-        let call =
-            Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance: seed, operations: 100_000 });
-        match (self.ask)(Request { source: &self.source, params: Cow::default(), call }) {
+        let call = Some(Call {
+            function,
+            arguments: vec![Datum::Integer(argument)],
+            state,
+            random_seed: seed,
+            operations: 100_000,
+        });
+        match (self.interpreter)(Request { source: &self.source, params: Cow::default(), call }) {
             Reply::Returned(mut returned) => {
                 self.state = std::mem::take(&mut returned.state);
                 Ok(returned)
@@ -129,8 +134,9 @@ const MISTAKES: &[&str] = &[
 
 /// Runs the statements `body` and returns their value and the variables afterwards, or the error.
 fn outcome(interpreter: Interpreter, top_level: &str, local: &str, body: &str) -> Result<Datum, String> {
-    let source =
-        format!("{top_level}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}");
+    let source = format!(
+        "{top_level}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}"
+    );
     let mut instance = Instance::new(interpreter, source);
     let value = instance.call("f", 0)?.value;
     let state = &instance.state;

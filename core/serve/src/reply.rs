@@ -10,14 +10,14 @@ pub struct Reply(ResponseBox);
 impl Reply {
     /// Creates a text response, with the media type for the file name `name`.
     pub fn text(name: &str, text: &str) -> Self {
-        Self(Response::from_data(text).boxed()).typed(name)
+        Self(Response::from_data(text).boxed()).with_media_type_of(name)
     }
 
     /// Streams a file as `application/octet-stream`, which browsers neither run nor display. Returns `None` if `path` is not a readable file.
     pub fn bytes(path: &Path) -> Option<Self> {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
-        Some(Self(Response::from_file(file).boxed()).typed(""))
+        Some(Self(Response::from_file(file).boxed()).with_media_type_of(""))
     }
 
     /// Creates a 404 response.
@@ -44,7 +44,7 @@ impl Reply {
     }
 
     /// Sets the media type from the extension of the file name `name`.
-    /*>>with_media_type_of*/ pub fn typed(self, name: impl AsRef<Path>) -> Self {
+    pub fn with_media_type_of(self, name: impl AsRef<Path>) -> Self {
         self.with(&format!("Content-Type: {}", media_type(name.as_ref())))
     }
 

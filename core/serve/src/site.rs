@@ -12,7 +12,7 @@ pub const SITE_HEADERS: [&str; 4] = [
 ];
 
 /// A service worker that caches nothing, and deletes what the site's real service worker has cached for this port.
-/*>>CACHE_CLEARING_WORKER*/ const FORGETTING: &str = "addEventListener('install', () => skipWaiting());
+const CACHE_CLEARING_WORKER: &str = "addEventListener('install', () => skipWaiting());
 addEventListener('activate', (event) => event.waitUntil(Promise.all([
   registration.unregister(),
   caches.keys().then((names) => Promise.all(names.filter((name) => name.startsWith('switchyard ')).map((name) => caches.delete(name)))),
@@ -34,14 +34,18 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
         Some(_) if is_folder && !path.ends_with('/') => {
             Reply::redirect(&format!("/{}/{query}", path.trim_start_matches('/')))
         }
-        Some(uncompressed) => gzipped().unwrap_or(uncompressed).typed(&file),
+        Some(uncompressed) => gzipped().unwrap_or(uncompressed).with_media_type_of(&file),
     };
     SITE_HEADERS.into_iter().fold(reply, Reply::with)
 }
 
 /// Serves a file like [`site_file`], but disables the site's service worker so that visitors never see a stale version.
 pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
-    if Path::new(target.path).ends_with("sw.js") { Reply::text("sw.js", FORGETTING) } else { site_file(folder, target) }
+    if Path::new(target.path).ends_with("sw.js") {
+        Reply::text("sw.js", CACHE_CLEARING_WORKER)
+    } else {
+        site_file(folder, target)
+    }
 }
 
 fn bytes_within(folder: &Path, file: &Path) -> Option<Reply> {

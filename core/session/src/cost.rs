@@ -47,7 +47,7 @@ pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     scaled.nodes.retain(|spec| spec.count > 0);
     let factor = f64::from(workers) / f64::from(original_count);
     for arrivals in scaled.workload.iter_mut().filter_map(|source| source.arrivals.as_mut()) {
-        *arrivals = faster(arrivals, factor);
+        *arrivals = scale_rate(arrivals, factor);
     }
     scaled.expect.clear();
     while let Err(Problem { path, .. }) = World::new(&scaled) {
@@ -83,7 +83,7 @@ pub fn measure(scenario: &Scenario, workers: u16, from: Time, duration: Duration
     })
 }
 
-/*>>scale_rate*/ fn faster(arrivals: &Arrivals, factor: f64) -> Arrivals {
+fn scale_rate(arrivals: &Arrivals, factor: f64) -> Arrivals {
     let scale_gap = |gap: Duration| Duration(((gap.0 as f64 / factor) as u64).max(1));
     match arrivals.clone() {
         Arrivals::Poisson { rate } => Arrivals::Poisson { rate: rate * factor },

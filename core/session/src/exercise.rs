@@ -172,12 +172,12 @@ pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
 #[derive(Default)]
 struct StepSink {
     fingerprint: Fingerprint,
-    /*>>categories*/ happened: EventCategories,
+    categories: EventCategories,
 }
 
 impl Sink for StepSink {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.happened = self.happened.and(EventCategories::of(&event));
+        self.categories = self.categories.and(EventCategories::from_event(&event));
         self.fingerprint.emit(event, candidates);
     }
 }
@@ -212,11 +212,11 @@ impl Exercise {
         let mut sink = StepSink::default();
         loop {
             let before = world.next_seq();
-            sink.happened = EventCategories::default();
+            sink.categories = EventCategories::default();
             let is_finished = world.run_some(Time::NEVER, 1, &mut sink);
             // Goals are only checked after steps that emitted an event.
             if world.next_seq() > before {
-                self.check_goals(&world, sink.happened, &mut grade);
+                self.check_goals(&world, sink.categories, &mut grade);
             }
             if is_finished {
                 break;

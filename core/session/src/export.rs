@@ -119,7 +119,12 @@ impl Seconds {
         let mut start = buffer.len();
         while rest > 0 || start >= POINT {
             start -= 1;
-            if start == POINT { buffer[start] = b'.'; } else { buffer[start] = b'0' + (rest % 10) as u8; rest /= 10; }
+            if start == POINT {
+                buffer[start] = b'.';
+            } else {
+                buffer[start] = b'0' + (rest % 10) as u8;
+                rest /= 10;
+            }
         }
         let last = buffer[POINT + 1..].iter().rposition(|digit| *digit != b'0');
         Some(&buffer[start..last.map_or(POINT, |last| POINT + 2 + last)])

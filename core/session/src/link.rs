@@ -29,7 +29,7 @@ const VIEW_ENTRIES_MAX: usize = 16;
 const VIEW_BYTES_MAX: usize = 64;
 
 /// The maximum number of overrides in one lane of a race. Each causes the scenario to be parsed again.
-/*>>OVERRIDES_MAX*/ const SETS_MAX: usize = 32;
+const OVERRIDES_MAX: usize = 32;
 
 /// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +59,7 @@ impl Link {
     pub fn to(scenario: Scenario) -> Self {
         Self {
             scenario,
-            tree: Tree::lone(Vec::new()),
+            tree: Tree::single_branch(Vec::new()),
             at: Time::ZERO,
             fingerprint: None,
             marks: Vec::new(),
@@ -71,7 +71,7 @@ impl Link {
     }
 
     /// Creates a link to the current time of `session`, with all its branches and hashes.
-    /*>>from_session*/ pub fn of(session: &Session) -> Self {
+    pub fn from_session(session: &Session) -> Self {
         Self {
             tree: session.tree(),
             at: session.now(),
@@ -79,6 +79,11 @@ impl Link {
             marks: session.marks(),
             ..Self::to(session.scenario().clone())
         }
+    }
+
+    /// The older name of [`Self::from_session`].
+    pub fn of(session: &Session) -> Self {
+        Self::from_session(session)
     }
 
     /// Returns the user's inputs in the branch being viewed.
@@ -104,7 +109,7 @@ impl Link {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        Packed::of(self).text()
+        Packed::from_link(self).text()
     }
 }
 
@@ -131,14 +136,24 @@ impl RunLink {
     }
 
     /// Creates a link to the current time of `session`, with all its branches and hashes.
-    /*>>from_session*/ pub fn of(session: &Session) -> Self {
-        Self { link: Link::of(session), additions: session.config().additions.clone() }
+    pub fn from_session(session: &Session) -> Self {
+        Self { link: Link::from_session(session), additions: session.config().additions.clone() }
+    }
+
+    /// The older name of [`Self::from_session`].
+    pub fn of(session: &Session) -> Self {
+        Self::from_session(session)
     }
 
     /// Creates a link to only the current branch of `session`, at time `at` with the given `fingerprint`.
-    /*>>from_branch*/ pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
+    pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
         let Self { link, additions } = Self::to(session.config().clone());
-        Self { link: Link { tree: Tree::lone(session.inputs().to_vec()), at, fingerprint, ..link }, additions }
+        Self { link: Link { tree: Tree::single_branch(session.inputs().to_vec()), at, fingerprint, ..link }, additions }
+    }
+
+    /// The older name of [`Self::from_branch`].
+    pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
+        Self::from_branch(session, at, fingerprint)
     }
 
     /// Returns the run's configuration, with the inputs of the current branch appended to its script.
@@ -154,13 +169,13 @@ impl RunLink {
         let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
         let session = Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
         let is_same_run = fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
-        let divergence = (!is_same_run).then(|| session.departure(&marks));
+        let divergence = (!is_same_run).then(|| session.find_divergence(&marks));
         Ok((session, divergence))
     }
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        Packed { additions: self.additions.clone(), ..Packed::of(&self.link) }.text()
+        Packed { additions: self.additions.clone(), ..Packed::from_link(&self.link) }.text()
     }
 
     /// Decodes a link from its text, with or without `#`, or from a whole URL.
@@ -204,8 +219,8 @@ struct Packed {
     #[serde(skip_serializing_if = "is_first")]
     branch: usize,
     /// The index of the branch that is compared with the current one.
-#[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
-compared: Option<usize>,
+    #[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
+    compared: Option<usize>,
     #[serde(skip_serializing_if = "is_start")]
     at: Time,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -231,8 +246,8 @@ struct PackedBranch {
     #[serde(skip_serializing_if = "is_start")]
     from: Time,
     /// The time up to which the branch has been simulated.
-#[serde(skip_serializing_if = "is_start")]
-known: Time,
+    #[serde(skip_serializing_if = "is_start")]
+    known: Time,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     inputs: Vec<Step>,
 }
@@ -246,7 +261,7 @@ fn is_first(index: &usize) -> bool {
 }
 
 impl Packed {
-    /*>>from_link*/ fn of(link: &Link) -> Self {
+    fn from_link(link: &Link) -> Self {
         let builtin = builtin::key_of(&link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
@@ -255,7 +270,7 @@ impl Packed {
             known: branch.known_until,
             inputs: branch.inputs.clone(),
         };
-        let is_default_tree = link.tree == Tree::lone(Vec::new());
+        let is_default_tree = link.tree == Tree::single_branch(Vec::new());
         Self {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
@@ -332,7 +347,7 @@ fn invalid_content(problem: impl fmt::Display) -> LinkError {
 
 /// Returns the text of a link to a run with a single branch, without `#`.
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
-    Link { tree: Tree::lone(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
+    Link { tree: Tree::single_branch(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
 }
 
 /// Returns whether `text` looks like a link, even a damaged one: a fragment with or without `#`, or a URL that ends in one, possibly after a few words. A YAML or JSON document is not a link, even if it begins with a comment or quotes a link.
@@ -405,12 +420,14 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     if packed.marks.len() > MARKS_MAX {
         return Err(invalid_content(format!("marks: there are at most {MARKS_MAX}")));
     }
-    if packed.lane_sets.iter().any(|overrides| overrides.len() > SETS_MAX) {
-        return Err(invalid_content(format!("lane_sets: there are at most {SETS_MAX}")));
+    if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
+        return Err(invalid_content(format!("lane_sets: there are at most {OVERRIDES_MAX}")));
     }
     let is_too_long = packed.view.iter().any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
-if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
-return Err(invalid_content(format!("view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes")));
+    if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
+        return Err(invalid_content(format!(
+            "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes"
+        )));
     }
     let link = Link {
         scenario,

@@ -63,14 +63,14 @@ pub struct Session {
 #[derive(Clone, Copy, Debug, Default)]
 struct NextIds {
     branch: u32,
-    /*>>revision*/ edition: u64,
+    revision: u64,
     run: u32,
 }
 
 impl NextIds {
-    /*>>next_revision*/ fn edition(&mut self) -> u64 {
-        self.edition += 1;
-        self.edition
+    fn next_revision(&mut self) -> u64 {
+        self.revision += 1;
+        self.revision
     }
 }
 
@@ -84,15 +84,20 @@ impl Session {
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found, with its path.
     pub fn new(scenario: Scenario) -> Result<Self, Problem> {
-        Self::keeping(scenario, EVENTS_MAX)
+        Self::with_event_limit(scenario, EVENTS_MAX)
     }
 
     /// Creates a session that retains only the newest `events_max` events of each branch.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
-    /*>>with_event_limit*/ pub fn keeping(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
-        Self::from_config_keeping(scenario.into(), events_max)
+    pub fn with_event_limit(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
+        Self::from_config_with_event_limit(scenario.into(), events_max)
+    }
+
+    /// The older name of [`Self::with_event_limit`].
+    pub fn keeping(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
+        Self::with_event_limit(scenario, events_max)
     }
 
     /// Creates a session from a `RunConfig`, including the scenario keys added after 0.1.0.
@@ -100,27 +105,32 @@ impl Session {
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
     pub fn from_config(config: RunConfig) -> Result<Self, Problem> {
-        Self::from_config_keeping(config, EVENTS_MAX)
+        Self::from_config_with_event_limit(config, EVENTS_MAX)
     }
 
     /// Creates a session from a `RunConfig` that retains only the newest `events_max` events of each branch.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
-    /*>>from_config_with_event_limit*/ pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
+    pub fn from_config_with_event_limit(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
         let snapshot = Snapshot::start(&config)?;
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
         Ok(Self {
             config: Rc::new(config),
             run: 0,
             branches: vec![first],
-            next: NextIds { branch: 1, edition: 0, run: 1 },
+            next: NextIds { branch: 1, revision: 0, run: 1 },
             current: 0,
             snapshot,
             history: UndoHistory::default(),
             comparison: None,
             events_max,
         })
+    }
+
+    /// The older name of [`Self::from_config_with_event_limit`].
+    pub fn from_config_keeping(config: RunConfig, events_max: usize) -> Result<Self, Problem> {
+        Self::from_config_with_event_limit(config, events_max)
     }
 
     /// Returns the current simulated time.
@@ -143,9 +153,9 @@ impl Session {
         self.snapshot.world.funnels()
     }
 
-    /// Returns how the kube-scheduler would place the waiting `task` now; see [`World::prospect`].
+    /// Returns how the kube-scheduler would place the waiting `task` now; see [`World::preview_placement`].
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
-        self.snapshot.world.prospect(task)
+        self.snapshot.world.preview_placement(task)
     }
 
     /// Returns the tasks that have dependencies or dependants; see [`World::graph`].
@@ -225,7 +235,7 @@ impl Session {
 
     /// Returns the time up to which the current branch has been simulated, which is the end of the timeline slider. It is never before [`Session::now`].
     pub fn known_until(&self) -> Time {
-        self.branches[self.current].known_until().max(self.now())
+        self.branches[self.current].simulated_until().max(self.now())
     }
 
     /// Returns a view of the current state.
@@ -239,8 +249,13 @@ impl Session {
     }
 
     /// Returns a revision number that stays the same while [`Session::trace`] is only appended to. Another branch, or a changed future, has another number.
-    /*>>revision*/ pub fn edition(&self) -> u64 {
-        self.branches[self.current].edition
+    pub fn revision(&self) -> u64 {
+        self.branches[self.current].revision
+    }
+
+    /// The older name of [`Self::revision`].
+    pub fn edition(&self) -> u64 {
+        self.revision()
     }
 
     /// Returns the bars of the current branch's Gantt chart in order of their start, including simulated ones after the current time.

@@ -13,7 +13,7 @@ std::thread_local! {
 pub(crate) fn world(config: &RunConfig) -> Result<World, Problem> {
     #[cfg(test)]
     if let seed_offset @ 1.. = SEED_PERTURBATION.get() {
-        return World::from_config_by_chance(config, seed_offset);
+        return World::from_config_with_seed_offset(config, seed_offset);
     }
     World::from_config(config)
 }

@@ -39,7 +39,7 @@ fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Ans
         return Err(case.problem_at("weights", format!("one cycle is {picks} picks: expected at most {PICKS_MAX}")));
     }
     let mut harness = BalancerHarness::new(policy);
-    let sequence = (0..picks).map(|_| letter(harness.pick(&nodes))).collect();
+    let sequence = (0..picks).map(|_| backend_char(harness.pick(&nodes))).collect();
     Ok(Answer::Record(vec![(output_key, Answer::Text(sequence))]))
 }
 
@@ -57,10 +57,11 @@ pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
                 return Err(op.problem(format!("request {request} is already there")));
             }
             nodes[chosen.index()].active += 1;
-            sequence.push(letter(chosen));
+            sequence.push(backend_char(chosen));
         } else {
-            let node =
-                active_requests.remove(&request).ok_or_else(|| op.problem(format!("there is no request {request} to end")))?;
+            let node = active_requests
+                .remove(&request)
+                .ok_or_else(|| op.problem(format!("there is no request {request} to end")))?;
             nodes[node.index()].active -= 1;
             harness.balancer.finished(Time::ZERO, node, TaskId(0), None);
         }
@@ -147,7 +148,7 @@ fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Pro
     }
 }
 
-/*>>backend_char*/ fn letter(node: NodeId) -> char {
+fn backend_char(node: NodeId) -> char {
     char::from(b'a' + node.0 as u8)
 }
 

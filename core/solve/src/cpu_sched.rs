@@ -101,7 +101,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let deadline = deadline.map(|deadline| (deadline + deadline_shift).since(arrival));
         let arrival = Time(arrival.0 * scale);
         let length = Duration(timeshare::held_time(&policy, length).0 * scale);
-        TaskSpec { deadline, period, weight: Some(weight.whole), io, ..scenarios::task(arrival, length, priority) }
+        TaskSpec { deadline, period, weight: Some(weight.scaled), io, ..scenarios::task(arrival, length, priority) }
     };
     let tasks = Source { tasks: order.iter().map(task).collect(), ..scenarios::source("jobs") };
     let scenario = match policy.key() {
@@ -300,7 +300,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     }
     let arrival = Time(time("arrival")?.0);
     let weight = timeshare::read_share(job, policy)?
-        .map_or(Weight { given: 1.0, whole: 1 }, |share| Weight { given: share.into(), whole: share });
+        .map_or(Weight { original: 1.0, scaled: 1 }, |share| Weight { original: share.into(), scaled: share });
     Ok(Job { id: id.value().clone(), arrival, length, priority, deadline, period, weight, io: None, bursts })
 }
 

@@ -216,7 +216,7 @@ impl Answers {
                 for case in &cases {
                     let solved = solve_case(solver, case);
                     all_solved &= solved.is_ok();
-                    let unread = solved.as_ref().map(|answer| UnusedFields::of(case, answer)).unwrap_or_default();
+                    let unread = solved.as_ref().map(|answer| UnusedFields::find(case, answer)).unwrap_or_default();
                     let mut answer = answer::labelled(case.label(), solved);
                     answer.add_notes(&unread.nested);
                     answers.push(answer);

@@ -88,7 +88,8 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let [centred_intercept, slope] = line.theta();
     let intercept = y_mean + centred_intercept - slope * x_mean;
     let square = |number: f64| number * number;
-    let residual_squares: f64 = points.iter().map(|(x, y)| square(y - y_mean - centred_intercept - slope * (x - x_mean))).sum();
+    let residual_squares: f64 =
+        points.iter().map(|(x, y)| square(y - y_mean - centred_intercept - slope * (x - x_mean))).sum();
     let total_squares: f64 = points.iter().map(|(_, y)| square(y - y_mean)).sum();
     let exact = |is_defined: bool, number: f64| if is_defined { Answer::Exact(number) } else { Answer::Null };
     Ok(Answer::Record(vec![

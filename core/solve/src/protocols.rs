@@ -81,7 +81,7 @@ impl JsonInput<'_> {
 struct ServerNumbers(Vec<u64>);
 
 impl ServerNumbers {
-    /*>>from_inputs*/ fn of(numbers: &[JsonInput], parent: &JsonInput) -> ReadResult<Self> {
+    fn from_inputs(numbers: &[JsonInput], parent: &JsonInput) -> ReadResult<Self> {
         let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<ReadResult<Vec<_>>>()?;
         numbers.order_by(Ord::cmp);
         numbers.dedup();
@@ -93,7 +93,7 @@ impl ServerNumbers {
     }
 
     fn from_voters(case: &JsonInput) -> ReadResult<Self> {
-        Self::of(&case.list("voters")?, &case.field("voters", "a list")?)
+        Self::from_inputs(&case.list("voters")?, &case.field("voters", "a list")?)
     }
 
     fn all(&self) -> ReplicaSet {
@@ -149,7 +149,7 @@ struct Server<P: Protocol> {
 
 impl<P: Protocol<Command = String>> Server<P> {
     fn new(id: ReplicaId, servers: &ServerNumbers, params: P::Params, storage: P::Storage) -> Self {
-        Self::start(Boot { id, params, membership: Membership::of(servers.all()), storage })
+        Self::start(Boot { id, params, membership: Membership::from_voters(servers.all()), storage })
     }
 
     fn start(boot: Boot<P>) -> Self {
@@ -243,7 +243,7 @@ fn journal(entries: Entries<String>) -> Journal<String, ()> {
     journal
 }
 
-/*>>name_of*/ fn word_of<T: PartialEq>(options: &[(&'static str, T)], value: &T) -> &'static str {
+fn name_of<T: PartialEq>(options: &[(&'static str, T)], value: &T) -> &'static str {
     options.iter().find(|(_, candidate)| candidate == value).map_or("", |(name, _)| name)
 }
 

@@ -22,7 +22,7 @@ enum Station {
     /// M/M/c: Poisson arrivals and `servers` exponential servers, first come, first served. `single` selects the outputs of M/M/1.
     Markov { arrival_rate: f64, service_rate: f64, servers: i64, single: bool },
     /// M/M/1/K: one server and at most `capacity` jobs in the system. Further arrivals are lost.
-    Bounded { arrival_rate: f64, service_rate: f64, /*>>capacity*/ places: i64 },
+    Bounded { arrival_rate: f64, service_rate: f64, capacity: i64 },
     /// M/M/∞: unlimited servers.
     Unlimited { arrival_rate: f64, service_rate: f64 },
     /// M/G/1: Poisson arrivals, any service distribution, one server.
@@ -89,7 +89,7 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
         general(ServiceOrder::FirstCome)
     } else if has("m/m/1/k") {
         let (arrival_rate, service_rate) = markov()?;
-        Ok(Station::Bounded { arrival_rate, service_rate, places: params.integer("K", 1, 1_000_000)? })
+        Ok(Station::Bounded { arrival_rate, service_rate, capacity: params.integer("K", 1, 1_000_000)? })
     } else if has("m/m/inf") || has("m/m/∞") {
         let (arrival_rate, service_rate) = markov()?;
         Ok(Station::Unlimited { arrival_rate, service_rate })
@@ -142,7 +142,9 @@ impl Station {
                 arrival_rate / service_rate
             }
             Self::General { arrival_rate, service, .. } => arrival_rate * service.mean(),
-            Self::Classes { classes, .. } => classes.iter().map(|class| class.arrival_rate * class.service.mean()).sum(),
+            Self::Classes { classes, .. } => {
+                classes.iter().map(|class| class.arrival_rate * class.service.mean()).sum()
+            }
         }
     }
 
@@ -154,7 +156,7 @@ impl Station {
             Self::Markov { arrival_rate, service_rate, servers, .. } => {
                 formula::many_servers(*arrival_rate, *service_rate, *servers)
             }
-            Self::Bounded { arrival_rate, service_rate, places: capacity } => {
+            Self::Bounded { arrival_rate, service_rate, capacity } => {
                 formula::bounded(*arrival_rate, *service_rate, *capacity)
             }
             Self::Unlimited { arrival_rate, service_rate } => formula::unlimited(*arrival_rate, *service_rate),

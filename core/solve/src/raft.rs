@@ -254,7 +254,7 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     let mut storage = Storage { current_term, ..Storage::default() };
     storage.write(Write::Append { previous: Index::ZERO, entries: log });
     let params = Params { fast_backtracking: true, ..Params::paper() };
-    let boot = Boot { id: ReplicaId(id), params, membership: Membership::of(ReplicaSet::first(3)), storage };
+    let boot = Boot { id: ReplicaId(id), params, membership: Membership::from_voters(ReplicaSet::first(3)), storage };
     Raft::start(boot, &mut Outbox::without_notes())
 }
 

@@ -20,7 +20,7 @@ type SolveResult = Result<Answer, Problem>;
 const COUNT_MAX: u32 = 1_000_000;
 
 /// Builds the policy `key` with parameters read from `input`. `names` is a space-separated list of `field:parameter` pairs, in which a leading `!` marks a required field.
-/*>>read_mapped_policy*/ fn read_leaf_policy<F: Family>(key: &str, input: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
+fn read_mapped_policy<F: Family>(key: &str, input: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
     let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
     let Some(input) = input else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {

@@ -56,7 +56,7 @@ pub(super) struct UnusedFields {
 
 impl UnusedFields {
     /// Finds the unused fields of `case`. Keys that occur in `answer` are exempt, because a case may store its expected answer there.
-    /*>>find*/ pub fn of(case: &JsonInput, answer: &Answer) -> Self {
+    pub fn find(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
         for (key, value, is_read) in fields(case.field_reads(), case.value()) {
             let path = format!("{}.{}", case.path(), short(key));

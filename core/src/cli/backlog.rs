@@ -28,7 +28,8 @@ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
         if tasks < EARLY_REJECTION_FACTOR * waiting_max() as f64 {
             continue;
         }
-        let single_source = Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
+        let single_source =
+            Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
         let load = race::load(&single_source).unwrap_or(0.0);
         ensure!(
             load < OVERLOAD,

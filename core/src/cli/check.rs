@@ -90,7 +90,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     let question = options.question(&parsed.history);
     let criterion = options.consistency.unwrap_or(Criterion::Plain(question.consistency));
     let verdict = criterion.judge(history, &question).with_context(name)?;
-    let (consistency, display_name) = criterion.words();
+    let (consistency, display_name) = criterion.name_and_adjective();
     let mut sentences = describe_as(history, question.consistency, display_name, &verdict);
     let ignores_real_time = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
     // Insert the notes after the first two sentences, which give the verdict and the number of operations.
@@ -110,7 +110,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
             history,
         })?,
     };
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &(text + "\n"))?;
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
@@ -124,8 +124,9 @@ impl Options {
         let mut question = Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
         if self.max_versions.is_some() || self.max_behind.is_some() {
             // Scale by parsing with a decimal exponent, which avoids the rounding error of a multiplication: 0.29 × 100 is below 29.
-            let to_time_units =
-                |time: f64| format!("{time}e{}", history.decimals).parse().map_or(i64::MAX, |scaled: f64| scaled as i64);
+            let to_time_units = |time: f64| {
+                format!("{time}e{}", history.decimals).parse().map_or(i64::MAX, |scaled: f64| scaled as i64)
+            };
             question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(to_time_units) };
             question.consistency = Consistency::BoundedStaleness;
         }
@@ -147,17 +148,18 @@ impl Options {
 }
 
 fn parse_model(name: &str) -> Result<Model, String> {
-    Model::named(name).ok_or_else(|| expected(name, &Model::ALL.map(|(name, _)| name)))
+    Model::named(name).ok_or_else(|| unknown_name_message(name, &Model::ALL.map(|(name, _)| name)))
 }
 
 /// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a run that compares the replicas, and a history is not enough.
 pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
     let is_checkable = |criterion: &Criterion| *criterion != Criterion::Plain(Consistency::EVENTUAL);
-    let names: Vec<_> = Criterion::all().filter(is_checkable).map(|criterion| criterion.words().0).collect();
-    Criterion::named(name).filter(is_checkable).ok_or_else(|| expected(name, &names))
+    let names: Vec<_> =
+        Criterion::all().filter(is_checkable).map(|criterion| criterion.name_and_adjective().0).collect();
+    Criterion::named(name).filter(is_checkable).ok_or_else(|| unknown_name_message(name, &names))
 }
 
-/*>>unknown_name_message*/ fn expected(name: &str, valid_names: &[&str]) -> String {
+fn unknown_name_message(name: &str, valid_names: &[&str]) -> String {
     format!("expected one of {}{}", valid_names.join(", "), hint(name, valid_names))
 }
 

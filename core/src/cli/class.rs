@@ -43,7 +43,8 @@ enum Format {
 }
 
 pub fn class(options: &Options) -> Result<ExitCode> {
-    let custom_exercises = options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
+    let custom_exercises =
+        options.exercise.iter().map(|source| verify::read_assignment(source)).collect::<Result<Vec<_>>>()?;
     let sources = input::expand_patterns(&options.files);
     let name = || hint::cut(&input::display_name(&sources.join(" ")), 200);
     let text = match &sources.iter().flat_map(|source| input::read_download(source)).collect::<Vec<_>>()[..] {
@@ -58,7 +59,7 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         Format::Gradebook => options.mark.prepend_to(class.gradebook()),
         Format::Json => output::json(&class.entries())? + "\n",
     };
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     class.notes().iter().for_each(output::note);
     if class.unchecked_count() > 0 {

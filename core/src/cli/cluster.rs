@@ -86,18 +86,20 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &input::expand_patterns(&options.files) {
-        input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
+        input::files(source)?.iter().try_for_each(|source| add_source(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
     let evicts = matches!(options.question, None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack));
     snapshot.notes().iter().filter(|note| evicts || note.phrase != Phrase::NoBudgets).for_each(output::note);
     let format = options.format;
-    let what_if = |change| snapshot.what_if(&change).map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)));
+    let what_if = |change| {
+        snapshot.what_if(&change).map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)))
+    };
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
-        Some(Question::Why { pod: Some(pod) }) => {
-            snapshot.why(pod).map(|explanation| (format.write(&explanation, tables::explanation), is_schedulable(&explanation)))?
-        }
+        Some(Question::Why { pod: Some(pod) }) => snapshot
+            .why(pod)
+            .map(|explanation| (format.write(&explanation, tables::explanation), is_schedulable(&explanation)))?,
         Some(Question::Why { pod: None }) => {
             let explanations = snapshot
                 .overview()
@@ -112,9 +114,10 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Upgrade(Nodes { nodes })) => what_if(Change::Upgrade(nodes.join(",")))?,
         Some(Question::Scale { workload, replicas }) => what_if(Change::Scale(workload.clone(), *replicas))?,
         Some(Question::Fits { pod, at_least }) => {
-            let is_file =
-                pod == "-" || cluster::is_manifest_name(pod) || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
-            let fits = if is_file { snapshot.fits(&file(pod)?) } else { snapshot.fits_like(pod) }?;
+            let is_file = pod == "-"
+                || cluster::is_manifest_name(pod)
+                || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
+            let fits = if is_file { snapshot.fits(&read_file(pod)?) } else { snapshot.fits_like(pod) }?;
             (
                 format.write(&fits, tables::fits),
                 *at_least == 0 || fits.count >= *at_least && !fits.summary.is_unchecked(),
@@ -124,7 +127,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
     if !matches!(options.question, Some(Question::Anonymize)) {
-        output::note_extension(options.output.as_deref(), &options.format);
+        output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     }
     output::write(options.output.as_deref(), &text)?;
     Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
@@ -148,19 +151,21 @@ impl Format {
     }
 }
 
-/*>>add_source*/ fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
+fn add_source(source: &str, files: &mut Vec<File>) -> Result<()> {
     files.push(match source {
-        _ if Path::new(source).exists() => file(source)?,
+        _ if Path::new(source).exists() => read_file(source)?,
         "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
-        _ if source.rsplit('#').next().is_some_and(|fragment| fragment.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
-        _ => file(source)?,
+        _ if source.rsplit('#').next().is_some_and(|fragment| fragment.starts_with(LINK_PREFIX)) => {
+            cluster::from_link(source)?
+        }
+        _ => read_file(source)?,
     });
     let size: usize = files.iter().map(|file| file.bytes.len()).sum();
     ensure!(size <= DUMP_LIMIT, "the files have more than {} MB", DUMP_LIMIT / 1_000_000);
     Ok(())
 }
 
-/*>>read_file*/ fn file(source: &str) -> Result<File> {
+fn read_file(source: &str) -> Result<File> {
     let name = input::display_name(source);
     let mut bytes = Vec::new();
     if source != "-" {

@@ -115,7 +115,7 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
         Format::Junit => junit::xml(&report),
         Format::Gradescope => report.gradescope()?,
     };
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     report.notes.iter().for_each(output::note);
     if report.unread_count() > 0 {
@@ -133,7 +133,8 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
 }
 
 fn report(options: &Options, sources: &[String]) -> Result<Report> {
-    let page_url = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
+    let page_url =
+        options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
@@ -153,7 +154,9 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         return Ok(report(key, None, &codes::PuzzleGrader(key)));
     }
     #[cfg(unix)]
-    if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|challenge| challenge.name == options.exercise) {
+    if let Some(challenge) =
+        switchyard::lab::workbench::CHALLENGES.iter().find(|challenge| challenge.name == options.exercise)
+    {
         return Ok(report(challenge.name, Some(seed), &programs::ProgramGrader { challenge: *challenge, seed }));
     }
     let assignment = verify::read_assignment(&options.exercise)?;
@@ -176,7 +179,7 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roster: &Roster) -
     let grade = |submission: &Submission| GradedSubmission {
         name: submission.name.clone(),
         student: roster.students()[submission.student_index].clone(),
-        work: best(grader, submission, roster).map_err(|error| format!("{error:#}")),
+        work: best_attempt(grader, submission, roster).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
         let chunks = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
@@ -201,7 +204,7 @@ fn withhold_uncertain_scores(graded: &mut [GradedSubmission], duplicate_groups: 
 }
 
 /// Returns the best of a student's attempts. Returns a read error instead if a file is unreadable and the best score is 0, or if a table cell is unreadable and no attempt has the full score, because the export may have damaged that cell.
-/*>>best_attempt*/ fn best(
+fn best_attempt(
     grader: &dyn Grader,
     Submission { student_index, files, .. }: &Submission,
     roster: &Roster,

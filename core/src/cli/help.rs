@@ -8,7 +8,7 @@ use pages::{GROUPS, Page};
 use std::collections::BTreeMap;
 
 const WIDTH: usize = 80;
-/*>>TEMPLATE_HEADER*/ const HEAD: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
+const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
 /// The prefix of the last paragraph of every help text.
 pub const DOCUMENTATION: &str = "Documentation:";
 /// The commands that read no input, so that `--max-memory` is irrelevant to them.
@@ -17,11 +17,12 @@ const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "compl
 /// Adds the help layout, examples and exit codes to `program` and its subcommands.
 pub fn add(mut program: Command) -> Command {
     for page in GROUPS.iter().flat_map(|(_, pages)| *pages) {
-        program = program.mut_subcommands(|command| if command.get_name() == page.name { add_page(command, page) } else { command });
+        program = program
+            .mut_subcommands(|command| if command.get_name() == page.name { add_page(command, page) } else { command });
     }
     let limit = program.get_arguments().find(|arg| arg.get_id() == "max_memory").cloned();
     let hidden_limit = |command: &Command| WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten();
-    let template = format!("{HEAD}{}{}\n{{options}}{{after-help}}", groups(&program), heading("Options"));
+    let template = format!("{TEMPLATE_HEADER}{}{}\n{{options}}{{after-help}}", groups(&program), heading("Options"));
     program
         .mut_subcommands(|command| match hidden_limit(&command) {
             Some(limit) => command.arg(limit.hide(true)),
@@ -40,7 +41,7 @@ fn add_page(command: Command, page: &Page) -> Command {
     let codes: String = codes.iter().map(|(code, meaning)| format!("  {code:<3} {meaning}\n")).collect();
     let chapter = documentation(page.chapter, option_env!("SWITCHYARD_SITE"));
     command
-        .help_template(format!("{HEAD}{{all-args}}{{after-help}}"))
+        .help_template(format!("{TEMPLATE_HEADER}{{all-args}}{{after-help}}"))
         .before_help(examples(page.examples))
         .after_help(format!("{details}{}\n{codes}\n{chapter}", heading("Exit codes")))
 }
@@ -132,7 +133,11 @@ mod tests {
             switchyard::script::install();
             let error = command().try_get_matches_from(["switchyard"].into_iter().chain(args)).err();
             let is_supported = cfg!(unix) || !example.starts_with("test ");
-            assert!(error.as_ref().is_none_or(|error| !error.use_stderr() || !is_supported), "{example}: {}", error.unwrap());
+            assert!(
+                error.as_ref().is_none_or(|error| !error.use_stderr() || !is_supported),
+                "{example}: {}",
+                error.unwrap()
+            );
             assert!(format!("  switchyard {example}").len() <= WIDTH, "{example}");
         }
     }

@@ -127,7 +127,7 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
         (Format::Html, Some(Pages::Answers)) => homework.html(&homework.answers()),
         (Format::Html, None) => homework.html(&[homework.sheets(), homework.answers()].concat()),
     };
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -29,9 +29,10 @@ pub fn import(options: &Options) -> Result<ExitCode> {
     let (format, files) = split_format(input::expand_patterns(&options.words));
     let Contents { config, ignored } = match (format, &files[..]) {
         (Some(_), [file]) if !Path::new(file).is_dir() => options.columns.import(format, file)?,
-        _ => {
-            options.columns.scenario_of_all(&files, &[]).map(|loaded| Contents { config: loaded.config, ignored: loaded.notes })?
-        }
+        _ => options
+            .columns
+            .scenario_of_all(&files, &[])
+            .map(|loaded| Contents { config: loaded.config, ignored: loaded.notes })?,
     };
     notes::report_run_notes(&ignored, config.notes());
     let yaml = config.to_yaml();
@@ -46,7 +47,8 @@ pub fn import(options: &Options) -> Result<ExitCode> {
 
 /// Splits `arguments` into an optional leading format name and the files. Exits with a usage error if the first argument is neither a format nor a file.
 fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
-    let importable = FORMATS.iter().map(|&(name, format, _)| (name, format)).filter(|entry| entry.1 != Format::Scenario);
+    let importable =
+        FORMATS.iter().map(|&(name, format, _)| (name, format)).filter(|entry| entry.1 != Format::Scenario);
     let (names, formats): (Vec<_>, Vec<_>) = importable.chain([("dependencies", Format::Dependencies)]).unzip();
     let first = arguments[0].as_str();
     let message = match names.iter().position(|name| *name == first) {

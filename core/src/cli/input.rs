@@ -63,7 +63,8 @@ fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
         let limit_mb = TEXT_LIMIT / 1_000_000;
         // The full length is unknown for a stream and for a compressed file.
         let length = fs::metadata(file).map(|file| file.len()).ok().filter(|length| *length > TEXT_LIMIT as u64);
-        let size = length.map_or_else(|| format!("more than {limit_mb}"), |length| length.div_ceil(1_000_000).to_string());
+        let size =
+            length.map_or_else(|| format!("more than {limit_mb}"), |length| length.div_ceil(1_000_000).to_string());
         bail!("{} has {size} MB: expected at most {limit_mb} MB", display_name(file));
     }
     Ok(bytes)
@@ -184,18 +185,18 @@ pub struct SharedRun {
 }
 
 impl LoadedScenario {
-    /*>>new*/ fn of(config: RunConfig) -> Self {
+    fn new(config: RunConfig) -> Self {
         Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
     fn parsed(config: RunConfig) -> Self {
         memory::allow_tasks(&config.scenario);
-        Self::of(config)
+        Self::new(config)
     }
 
     fn imported(imported: impl Into<Contents>, overrides: &[(&str, &str)]) -> Result<Self> {
         let Contents { config, ignored } = imported.into();
-        Ok(Self { notes: ignored, ..Self::of(with_overrides(config, overrides)?) })
+        Ok(Self { notes: ignored, ..Self::new(with_overrides(config, overrides)?) })
     }
 }
 
@@ -207,7 +208,7 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
     // A built-in scenario takes precedence over a folder, because names such as `playground` are common for folders. The folder can still be passed as `./playground`.
     if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || multi_file::is_folder(source)) {
-        return Ok(LoadedScenario::of(RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?));
+        return Ok(LoadedScenario::new(RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?));
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
@@ -215,12 +216,12 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
         bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
     }
     if multi_file::is_folder(source) {
-        return folder(source, overrides);
+        return load_folder(source, overrides);
     }
-    file(source, overrides)
+    load_file(source, overrides)
 }
 
-/*>>load_file*/ fn file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let map = ColumnMap::default();
     let opened = TableFile::open(source, TableContent::Tasks(&map))?;
     // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
@@ -244,14 +245,16 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     }
     if import::format_of(name_for_detection, &text) == Some(Format::Scenario) {
         // Apply the overrides while parsing, so that errors keep their line numbers.
-        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?));
+        return Ok(LoadedScenario::parsed(
+            RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?,
+        ));
     }
     let imported = import::open_beside(None, source, &bytes, &|path| read_relative(source, path))
         .with_context(|| display_name(source))?;
     LoadedScenario::imported(imported, overrides)
 }
 
-/*>>load_folder*/ fn folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+fn load_folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let Some(file) = multi_file::main_file(source)? else {
         return LoadedScenario::imported(multi_file::import(&[source.to_owned()])?, overrides);
     };
@@ -273,7 +276,10 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     let notes = if link.engine == current_version {
         Vec::new()
     } else {
-        vec![format!("the link was made by version {}, this is {current_version}", switchyard::hint::short(&link.engine))]
+        vec![format!(
+            "the link was made by version {}, this is {current_version}",
+            switchyard::hint::short(&link.engine)
+        )]
     };
     Ok(LoadedScenario {
         config: with_overrides(run_link.to_config(), overrides)?,

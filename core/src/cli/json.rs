@@ -8,14 +8,14 @@ pub fn add_json_alias(command: Command) -> Command {
     match (find("format").filter(has_json), find("json")) {
         (Some(format), None) => {
             let flag = Arg::new("json").long("json").action(ArgAction::SetTrue).help("The same as --format json");
-            add_beside(command, &format, flag).mut_args(|arg| {
+            add_alias(command, &format, flag).mut_args(|arg| {
                 if arg.get_id() == "format" { arg.default_value_if("json", "true", "json") } else { arg }
             })
         }
         (None, Some(flag)) => {
             let format = Arg::new("format").long("format").value_name("FORMAT").value_parser(["text", "json"]);
             let format = format.help("The output format; json is the same as --json [default: text]");
-            add_beside(command, &flag, format).mut_args(|arg| {
+            add_alias(command, &flag, format).mut_args(|arg| {
                 if arg.get_id() == "json" { arg.default_value_if("format", "json", "true") } else { arg }
             })
         }
@@ -24,7 +24,7 @@ pub fn add_json_alias(command: Command) -> Command {
 }
 
 /// Adds `alias` as an argument that conflicts with `declared`. The help lists it next to `declared`, under the default heading.
-/*>>add_alias*/ fn add_beside(command: Command, declared: &Arg, alias: Arg) -> Command {
+fn add_alias(command: Command, declared: &Arg, alias: Arg) -> Command {
     let alias = alias.display_order(declared.get_display_order()).global(declared.is_global_set());
     command.next_help_heading(None).arg(alias.conflicts_with(declared.get_id()))
 }

@@ -82,7 +82,8 @@ pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
             .with_context(|| input::display_name(source))?;
         return open_text(&text, overrides).with_context(|| input::display_name(source));
     }
-    let names: Vec<_> = builtins().map(|experiment| experiment.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
+    let names: Vec<_> =
+        builtins().map(|experiment| experiment.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::hint(source, &names);
         bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment");

@@ -159,15 +159,19 @@ fn items(listing: Listing) -> Vec<Item> {
         Listing::Heal => policies::<Heal>(),
         Listing::Standby => policies::<Standby>(),
         Listing::Scenario => scenarios(),
-        Listing::Experiment => lab::builtins().map(|experiment| plain(experiment.name, &experiment.title().en)).collect(),
+        Listing::Experiment => {
+            lab::builtins().map(|experiment| simple_item(experiment.name, &experiment.title().en)).collect()
+        }
         Listing::Exercise => exercises(),
         Listing::Format => formats(),
         Listing::Metric => METRICS.iter().map(metric).collect(),
-        Listing::Figure => METRICS.iter().filter(|definition| !definition.key.contains(char::is_uppercase)).map(metric).collect(),
+        Listing::Figure => {
+            METRICS.iter().filter(|definition| !definition.key.contains(char::is_uppercase)).map(metric).collect()
+        }
     }
 }
 
-/*>>simple_item*/ fn plain(key: &str, description: &str) -> Item {
+fn simple_item(key: &str, description: &str) -> Item {
     Item {
         group: "",
         key: key.to_owned(),
@@ -191,9 +195,10 @@ fn policies<F: Family>() -> Vec<Item> {
             "params": entry.params.iter().map(param).collect::<Vec<_>>(),
         }),
     };
-    let scripted = Role::of_key(F::NAME).map(|role| {
-        let description = format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
-        Item { json: Value::Null, ..plain(script::KEY, &description) }
+    let scripted = Role::from_key(F::NAME).map(|role| {
+        let description =
+            format!("Your own policy in Rhai: --script {}=FILE.rhai. See manual/en/scripts.html.", role.key());
+        Item { json: Value::Null, ..simple_item(script::KEY, &description) }
     });
     F::TABLE.iter().map(item).chain(scripted).collect()
 }
@@ -209,12 +214,12 @@ fn param(param: &Param) -> Value {
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::scenario(key).unwrap_or_default();
-        let subject = switchyard::subject::PictureKind::of(&scenario).key();
+        let subject = switchyard::subject::PictureKind::from_scenario(&scenario).key();
         Item {
             group: subject,
             detail_lines: vec![scenario.summary.clone()],
             json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),
-            ..plain(key, &scenario.title)
+            ..simple_item(key, &scenario.title)
         }
     };
     builtin::SCENARIOS.iter().map(item).collect()
@@ -225,10 +230,10 @@ fn exercises() -> Vec<Item> {
     let item = |group, key: &str, title: &str| Item {
         group,
         json: json!({"key": key, "title": title, "submission": group}),
-        ..plain(key, title)
+        ..simple_item(key, title)
     };
     let exercise_item = |group, (key, text): &(&str, &str)| {
-        item(group, key, ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().say("en"))
+        item(group, key, ExerciseFile::parse(text).map(|file| file.title).unwrap_or_default().translate("en"))
     };
     let challenge = |challenge: &lab::workbench::Challenge| {
         item("program", challenge.name, &format!("Gossip Glomers: {}", challenge.tests()[0].workload.name()))
@@ -251,10 +256,10 @@ fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
     let alias = if name == key { String::new() } else { format!(", also {key}") };
     Item {
         json: json!({"key": key, "name": name, "summary": label, "unit": unit.name()}),
-        ..plain(&name, &format!("{label} [{}]{alias}", unit.name()))
+        ..simple_item(&name, &format!("{label} [{}]{alias}", unit.name()))
     }
 }
 
 fn formats() -> Vec<Item> {
-    FORMATS.iter().map(|(key, _, endings)| plain(key, &format!("*.{}", endings.join(", *.")))).collect()
+    FORMATS.iter().map(|(key, _, endings)| simple_item(key, &format!("*.{}", endings.join(", *.")))).collect()
 }

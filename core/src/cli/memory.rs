@@ -28,9 +28,9 @@ static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
 /// The number of simulations that may run concurrently.
 static THREADS: AtomicU64 = AtomicU64::new(1);
-/*>>LISTED_TASKS*/ static LISTED: AtomicU64 = AtomicU64::new(0);
+static LISTED_TASKS: AtomicU64 = AtomicU64::new(0);
 static ALLOCATED: AtomicI64 = AtomicI64::new(0);
-/*>>IS_EXITING*/ static IS_ENDING: AtomicBool = AtomicBool::new(false);
+static IS_EXITING: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
     /// The bytes that this thread has not yet added to `ALLOCATED`. The cell has no destructor, so using it does not allocate.
@@ -102,13 +102,13 @@ pub fn allow_threads(threads: usize) {
 /// Allows extra memory for the tasks listed in `scenario`, once per thread.
 pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
-    LISTED.store(tasks as u64, Relaxed);
+    LISTED_TASKS.store(tasks as u64, Relaxed);
     allow_extra_bytes((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
 /// Returns the number of tasks listed explicitly in the input.
 pub fn listed_tasks() -> u64 {
-    LISTED.load(Relaxed)
+    LISTED_TASKS.load(Relaxed)
 }
 
 struct BoundedAllocator;
@@ -183,7 +183,7 @@ const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
 /// Prints `message` as an error and exits with code 1. Returns only if the process is already exiting.
 fn exit_with(message: fmt::Arguments) {
-    if IS_ENDING.swap(true, Relaxed) {
+    if IS_EXITING.swap(true, Relaxed) {
         return;
     }
     let progress_bar_erased = if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" };

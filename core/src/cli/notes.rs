@@ -23,7 +23,7 @@ pub struct WithNotes<'a, T> {
 
 /// Prints and returns the notes on input that the scenario omits, followed by the notes on scenario settings that have no effect.
 pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note> {
-    let notes: Vec<_> = of_input(input).chain(scenario_notes).collect();
+    let notes: Vec<_> = input_notes(input).chain(scenario_notes).collect();
     notes.iter().for_each(output::note);
     notes
 }
@@ -36,7 +36,8 @@ pub fn report_lane_notes<'a>(
     let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
-    let mut all_notes: Vec<_> = of_input(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();
+    let mut all_notes: Vec<_> =
+        input_notes(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();
     for (name, notes) in lanes {
         let specific_notes = notes.into_iter().filter(|note| !common.contains(note));
         all_notes.extend(specific_notes.map(|note| LaneNote { lane: Some(name.clone()), note }));
@@ -50,6 +51,6 @@ pub fn report_lane_notes<'a>(
     all_notes
 }
 
-/*>>input_notes*/ fn of_input(input: &[String]) -> impl Iterator<Item = Note> {
+fn input_notes(input: &[String]) -> impl Iterator<Item = Note> {
     input.iter().map(|sentence| Note::new("", sentence))
 }

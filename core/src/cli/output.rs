@@ -28,7 +28,7 @@ pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
         Some(replacement) => Box::new(replacement),
         None => Box::new(Pipe(File::create(file).context(error_prefix.clone())?)),
     };
-    Ok(Box::new(BufWriter::new(NamedWriter { out, failure: error_prefix })))
+    Ok(Box::new(BufWriter::new(NamedWriter { out, error_prefix })))
 }
 
 /// Returns whether output has been discarded because the reader closed the pipe.
@@ -47,7 +47,7 @@ pub fn note(sentence: impl Display) {
 }
 
 /// Prints a note if `file` is written in the default format although its extension names another. The default format is the first variant of `F`.
-pub fn note_extension<F: ValueEnum>(file: Option<&Path>, format: &F) {
+pub fn warn_if_extension_differs<F: ValueEnum>(file: Option<&Path>, format: &F) {
     let name = |format: &F| format.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default();
     let names: Vec<_> = F::value_variants().iter().map(name).collect();
     let extension = file.and_then(Path::extension).unwrap_or_default();
@@ -75,12 +75,12 @@ impl ByteOrderMark {
 /// A writer that adds the file's name to its errors.
 struct NamedWriter {
     out: Box<dyn Write>,
-    /*>>error_prefix*/ failure: String,
+    error_prefix: String,
 }
 
 impl NamedWriter {
     fn name_error(&self, error: &io::Error) -> io::Error {
-        io::Error::new(error.kind(), format!("{}: {error}", self.failure))
+        io::Error::new(error.kind(), format!("{}: {error}", self.error_prefix))
     }
 }
 
@@ -99,15 +99,15 @@ struct Pipe<W>(W);
 
 impl<W: Write> Write for Pipe<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        unless_closed(self.0.write(bytes), bytes.len())
+        ignore_broken_pipe(self.0.write(bytes), bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        unless_closed(self.0.flush(), ())
+        ignore_broken_pipe(self.0.flush(), ())
     }
 }
 
-/*>>ignore_broken_pipe*/ fn unless_closed<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
+fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
     match result {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
             IS_PIPE_CLOSED.store(true, Relaxed);

@@ -11,24 +11,28 @@ use switchyard::scenario::Scenario;
 /// The provenance of an output. Wraps the library's `document::MadeBy` with methods that embed it in each output format.
 #[derive(Serialize)]
 #[serde(transparent)]
-/*>>Provenance*/ pub struct MadeBy<'a> {
+pub struct Provenance<'a> {
     pub full: document::MadeBy<'a>,
     /// The short form for a line of text, with scripts' file names instead of their sources.
     #[serde(skip)]
     short: document::MadeBy<'a>,
 }
 
-impl<'a> MadeBy<'a> {
+impl<'a> Provenance<'a> {
     /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        Self::of(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
+        Self::from_overrides(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
     }
 
-    /*>>from_plan*/ pub fn of_plan(source: &'a str) -> Self {
-        Self::of(source, Default::default(), None)
+    pub fn from_plan(source: &'a str) -> Self {
+        Self::from_overrides(source, Default::default(), None)
     }
 
-    /*>>from_overrides*/ fn of(source: &'a str, overrides: [Vec<(&'a str, &'a str)>; 2], scenario: Option<&'a Scenario>) -> Self {
+    fn from_overrides(
+        source: &'a str,
+        overrides: [Vec<(&'a str, &'a str)>; 2],
+        scenario: Option<&'a Scenario>,
+    ) -> Self {
         let [full, short] = overrides.map(|pairs| document::MadeBy::new(source, pairs, scenario));
         Self { full, short }
     }
@@ -40,7 +44,7 @@ impl<'a> MadeBy<'a> {
     /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON. A column is used because CSV has no comments.
     pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
         let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
-        Ok(CsvColumnWriter { out, tails: vec![cell, ",made_by".to_owned()], is_quoted: false })
+        Ok(CsvColumnWriter { out, pending_cells: vec![cell, ",made_by".to_owned()], is_quoted: false })
     }
 
     /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line would be mistaken for an event.
@@ -50,7 +54,7 @@ impl<'a> MadeBy<'a> {
 }
 
 /// Formats the provenance as one line for the end of a text output.
-impl fmt::Display for MadeBy<'_> {
+impl fmt::Display for Provenance<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let line = self.short.line(&super::input::display_name(self.full.source));
         f.write_str(&output::escape_controls(&line).replace('\n', " "))
@@ -61,7 +65,7 @@ impl fmt::Display for MadeBy<'_> {
 pub struct CsvColumnWriter<W> {
     out: W,
     /// The cells to append to the next records, in reverse order. Later records get an empty cell.
-    /*>>pending_cells*/ tails: Vec<String>,
+    pending_cells: Vec<String>,
     /// Whether the writer is inside a quoted cell, where a line break does not end the record.
     is_quoted: bool,
 }
@@ -75,7 +79,7 @@ impl<W: Write> Write for CsvColumnWriter<W> {
         };
         while let Some(end) = rest.iter().position(&mut ends_record) {
             self.out.write_all(&rest[..end])?;
-            self.out.write_all(self.tails.pop().as_deref().unwrap_or(",").as_bytes())?;
+            self.out.write_all(self.pending_cells.pop().as_deref().unwrap_or(",").as_bytes())?;
             self.out.write_all(b"\n")?;
             rest = &rest[end + 1..];
         }
@@ -113,8 +117,11 @@ mod tests {
 
     #[test]
     fn quoted_line_break_does_not_end_a_csv_record() -> io::Result<()> {
-        let mut table =
-            CsvColumnWriter { out: Vec::new(), tails: vec![",b".to_owned(), ",a".to_owned()], is_quoted: false };
+        let mut table = CsvColumnWriter {
+            out: Vec::new(),
+            pending_cells: vec![",b".to_owned(), ",a".to_owned()],
+            is_quoted: false,
+        };
         for part in ["head\n\"two", "\nlines\"\"\"\n", "last\n"] {
             table.write_all(part.as_bytes())?;
         }

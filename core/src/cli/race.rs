@@ -1,7 +1,7 @@
 //! `switchyard race`: runs the same tasks under several settings ("lanes") and compares them, optionally at increasing load.
 
 use super::input::{self, Overrides};
-use super::provenance::MadeBy;
+use super::provenance::Provenance;
 use super::{backlog, memory, notes, output, progress, scripts};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
@@ -67,10 +67,10 @@ fn parse_loads(text: &str) -> Result<Loads, String> {
 }
 
 /// The number of steps in the progress bar.
-/*>>PROGRESS_STEPS*/ const PARTS: u64 = 1_000;
+const PROGRESS_STEPS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let mut loaded = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
@@ -96,7 +96,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::exit_with_usage("race", ErrorKind::MissingRequiredArgument, message);
     }
-    let provenance = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
+    let provenance =
+        Provenance::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
@@ -112,13 +113,16 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
-            let (table, percentiles) = with_progress(|on_progress| race.finish_with_percentiles(on_progress)).with_context(name)?;
+            let (table, percentiles) =
+                with_progress(|on_progress| race.finish_with_percentiles(on_progress)).with_context(name)?;
             let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => {
-                    writeln!(out, "{}\n{provenance}", export::race::text_with_percentiles(scenario, &table, percentiles))?
-                }
+                Format::Text => writeln!(
+                    out,
+                    "{}\n{provenance}",
+                    export::race::text_with_percentiles(scenario, &table, percentiles)
+                )?,
                 Format::Csv => export::race::csv_with_percentiles(&table, percentiles, provenance.in_csv(&mut out)?)?,
                 Format::Json => print(
                     &mut out,
@@ -147,8 +151,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
 
 /// Runs `work` with a progress bar. `work` receives a callback for reporting the completed fraction.
 fn with_progress<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) -> Result<T, Refused> {
-    let bar = progress::bar(PARTS);
-    let result = work(&|fraction| progress::show(&bar, (fraction * PARTS as f64) as u64, String::new));
+    let bar = progress::bar(PROGRESS_STEPS);
+    let result = work(&|fraction| progress::show(&bar, (fraction * PROGRESS_STEPS as f64) as u64, String::new));
     bar.finish_and_clear();
     result
 }
@@ -157,7 +161,7 @@ fn print(
     out: &mut impl Write,
     mut value: serde_json::Value,
     notes: &[notes::LaneNote],
-    provenance: &MadeBy,
+    provenance: &Provenance,
 ) -> io::Result<()> {
     value["notes"] = serde_json::to_value(notes)?;
     value["made_by"] = serde_json::to_value(provenance)?;

@@ -24,7 +24,9 @@ fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> 
     );
     let is_shared = |arg: &&Arg| arg.is_global_set() || arg.get_id() == "help";
     let shared: Vec<_> = command.get_arguments().filter(is_shared).map(|arg| arg.get_id().clone()).collect();
-    for subcommand in command.get_subcommands_mut().filter(|subcommand| subcommand.get_name() != "help" && !subcommand.is_hide_set()) {
+    for subcommand in
+        command.get_subcommands_mut().filter(|subcommand| subcommand.get_name() != "help" && !subcommand.is_hide_set())
+    {
         let name = format!("{name} {}", subcommand.get_name());
         text += &section(subcommand, &name, if is_top { "##" } else { "###" }, &shared);
     }

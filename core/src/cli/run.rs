@@ -3,7 +3,7 @@
 mod driver;
 
 use super::input::{self, Overrides};
-use super::provenance::MadeBy;
+use super::provenance::Provenance;
 use super::store::StoreWriter;
 use super::watch::otlp::Traces;
 use super::watch::{self, Monitor};
@@ -88,13 +88,13 @@ enum Format {
 }
 
 /// Runs a protocol experiment, as opposed to a scheduler scenario, and writes its result.
-/*>>run_experiment*/ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
+fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
     ensure!(options.has_only_output(), "--store, --metrics and --stop-when are for scenarios of the scheduler");
     let lab_input = lab::open(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
         Format::Text | Format::Json => {
-            let provenance = MadeBy::new(source, &options.overrides, None);
+            let provenance = Provenance::new(source, &options.overrides, None);
             lab::report_experiment(&lab_input, &provenance, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
@@ -108,12 +108,12 @@ enum Format {
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     let sources = input::expand_patterns(&options.sources);
     let source = &sources.join(" ");
     if options.format == Format::EtcdTrace || (sources.len() == 1 && lab::is_experiment(source)) {
         ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
-        return experiment(options, source);
+        return run_experiment(options, source);
     }
     let mut loaded = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
     loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, std::iter::once(&loaded.config.scenario)));
@@ -132,7 +132,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let monitor = Monitor::new(&options.watching, &loaded.config.scenario, source, &world)?;
     let store_writer = options.store_writer(source, &loaded.config)?;
     loaded.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // The world has its own copy.
-    let provenance = MadeBy::new(source, &options.overrides, Some(&loaded.config.scenario)).with_columns(&options.columns);
+    let provenance =
+        Provenance::new(source, &options.overrides, Some(&loaded.config.scenario)).with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
     let has_injected_bug = loaded.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
     let is_only_output = loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
@@ -144,7 +145,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         shared_run,
         stop_condition,
         stopped: false,
-        is_only_output,
+        stops_on_closed_pipe: is_only_output,
         store_writer,
         monitor,
     };
@@ -192,7 +193,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
         Format::Funnels => {
             let mut placement_log = Funnels::default();
-            run.run_to_end(&mut placement_log, |world, placement_log| placement_log.tell(world, &mut out))?;
+            run.run_to_end(&mut placement_log, |world, placement_log| placement_log.write_pending(world, &mut out))?;
             placement_log.finish(&mut out)?;
             writeln!(out, "{provenance}")?;
         }
@@ -208,16 +209,21 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
     }
     if run.is_abandoned() {
-        return Ok(if run.world.broken().is_some() { ExitCode::from(super::EXIT_NO) } else { ExitCode::SUCCESS });
+        return Ok(if run.world.violation().is_some() { ExitCode::from(super::EXIT_NO) } else { ExitCode::SUCCESS });
     }
     run.world.skipped_steps().iter().for_each(output::note);
     let notes = run.world.notes_after(notes);
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();
-    let text = || format!("{}{provenance}\n", summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress));
-    let json =
-        || Document::new(&report, &view, &provenance.full, run.stopped).with_progress(&run_progress).with_notes(&notes).text();
+    let text =
+        || format!("{}{provenance}\n", summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress));
+    let json = || {
+        Document::new(&report, &view, &provenance.full, run.stopped)
+            .with_progress(&run_progress)
+            .with_notes(&notes)
+            .text()
+    };
     if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
@@ -285,7 +291,8 @@ fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
 
 /// Returns the exit code: 1 if an expectation is unmet, 3 if safety or liveness was violated unexpectedly, and otherwise 0. Failures are also printed to standard error unless the text summary goes to standard output.
 fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    let mut violations = report.claims.iter().filter(|expectation| released_name(&expectation.name) == "control.broken");
+    let mut violations =
+        report.claims.iter().filter(|expectation| released_name(&expectation.name) == "control.broken");
     let is_expected = violations.any(|expectation| expectation.bounds.min > Some(0.0));
     let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {

@@ -34,7 +34,7 @@ impl ScriptFile {
     /// Reads the value of `--script`.
     pub fn parse(text: &str) -> Result<Self, String> {
         let (family, name) = text.split_once('=').unwrap_or_default();
-        let role = Role::of_key(family.trim())
+        let role = Role::from_key(family.trim())
             .ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
         input::decoded_text(name)
             .and_then(|source| Self::new(role, name, &source))
@@ -44,7 +44,7 @@ impl ScriptFile {
     /// Loads the script file named by an override such as `policies.queue=mine.rhai`, using `read` to get its text. Returns `None` if the override names no script file.
     pub fn from_override(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
         let name = serde_json::from_str(value).unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
-        let role = path.strip_prefix("policies.").and_then(Role::of_key).filter(|_| name.ends_with(".rhai"));
+        let role = path.strip_prefix("policies.").and_then(Role::from_key).filter(|_| name.ends_with(".rhai"));
         role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
     }
 

@@ -14,10 +14,10 @@ use subject::Subject;
 use switchyard_serve::{Server, listen, open_browser, uncached_site_file};
 
 /// The port used whenever it is free. A stable port matters because browser storage, such as saved runs, is tied to it.
-/*>>DEFAULT_PORT*/ const USUAL_PORT: u16 = 8080;
+const DEFAULT_PORT: u16 = 8080;
 const SITE_VARIABLE: &str = "SWITCHYARD_SITE_DIR";
 /// The possible locations of the site, relative to the executable's folder: in the release archive, in a pip installation, and in a `pip --user` installation on Windows.
-/*>>SITE_LOCATIONS*/ const BESIDE: [&str; 3] = ["site", "../share/switchyard/site", "../../share/switchyard/site"];
+const SITE_LOCATIONS: [&str; 3] = ["site", "../share/switchyard/site", "../../share/switchyard/site"];
 
 #[derive(Args)]
 pub struct Options {
@@ -38,7 +38,7 @@ pub struct Options {
 pub fn serve(options: &Options) -> Result<ExitCode> {
     let subject = options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
     let site = find_site(options.site.clone())?;
-    let listener = options.port.map_or_else(|| listen(USUAL_PORT).or_else(|_| listen(0)), listen)?;
+    let listener = options.port.map_or_else(|| listen(DEFAULT_PORT).or_else(|_| listen(0)), listen)?;
     let page = subject.page().to_owned();
     let server = Server::start(listener, move |target| {
         subject.reply(target.path).unwrap_or_else(|| uncached_site_file(&site, target))
@@ -56,13 +56,16 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
 
 fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
     let is_site = |folder: &Path| folder.join("play/index.html").is_file();
-    if let Some(folder) = explicit_folder.or_else(|| env::var_os(SITE_VARIABLE).filter(|value| !value.is_empty()).map(PathBuf::from)) {
+    if let Some(folder) =
+        explicit_folder.or_else(|| env::var_os(SITE_VARIABLE).filter(|value| !value.is_empty()).map(PathBuf::from))
+    {
         ensure!(is_site(&folder), "{} is not the site: it has no play/index.html\n{}", folder.display(), advice());
         return Ok(folder);
     }
     // Resolve symbolic links, because pipx and uv put a link to the program on the `PATH`.
-    let program = env::current_exe().and_then(|path| path.canonicalize()).context("this program cannot find its folder")?;
-    let mut candidates = BESIDE.iter().map(|path| program.with_file_name(path));
+    let program =
+        env::current_exe().and_then(|path| path.canonicalize()).context("this program cannot find its folder")?;
+    let mut candidates = SITE_LOCATIONS.iter().map(|path| program.with_file_name(path));
     candidates.find(|folder| is_site(folder)).with_context(|| format!("no site came with this program\n{}", advice()))
 }
 

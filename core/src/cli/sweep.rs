@@ -14,8 +14,8 @@ mod slurm;
 mod trials;
 mod work;
 
-use super::provenance::MadeBy;
 use super::notes::WithNotes;
+use super::provenance::Provenance;
 use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result};
@@ -133,7 +133,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
     }
-    output::note_extension(options.output.as_deref(), &options.format);
+    output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     let file = options.database();
     let file_name = || file.display().to_string();
     let mut db = store::create(&file)?;
@@ -149,13 +149,14 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let expectations = if options.no_expect { Expectations::Optional } else { Expectations::Required };
-    let mut conclusion = conclusion::judged(&sweep.design, &trials, expectations).context("trials are missing")?;
+    let mut conclusion =
+        conclusion::from_trials_with(&sweep.design, &trials, expectations).context("trials are missing")?;
     if options.percentiles {
         conclusion.add_percentiles(&trials);
     }
     conclusion.save(&mut db, trials.sweep_number).with_context(file_name)?;
     let plan = options.plan.to_string_lossy();
-    let provenance = MadeBy::of_plan(&plan).with_columns(&options.columns);
+    let provenance = Provenance::from_plan(&plan).with_columns(&options.columns);
     let add_provenance = |table: String| -> Result<String> {
         let mut buffer = Vec::new();
         provenance.in_csv(&mut buffer)?.write_all(table.as_bytes())?;

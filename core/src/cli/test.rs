@@ -20,10 +20,10 @@ pub use options::Options;
 use super::wall_clock::Stopwatch;
 use super::{input, output};
 use anyhow::{Context as _, Error, Result};
-use runner::{ProcessRun, ProgramRunner};
 use cluster::Clock;
 use program::Program;
 use progress::Progress;
+use runner::{ProcessRun, ProgramRunner};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -86,13 +86,14 @@ fn run_all(session: &mut Session, tests: &[Test], script: Option<&Script>, folde
     let options = session.options;
     let mut first = Some(folder);
     let create = || RunFolder::create(&options.store, tests[0].workload.name());
-    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |test| (test, offset))) {
+    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |test| (test, offset)))
+    {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
         let code = match (options.hunt, script) {
             (Some(count), _) => session.search_seeds(test, count.get(), &folder)?,
-            (None, Some(script)) => session.single(test, script, &folder)?,
-            (None, None) => session.single(test, &Script::draw(test, seed), &folder)?,
+            (None, Some(script)) => session.run_single(test, script, &folder)?,
+            (None, None) => session.run_single(test, &Script::draw(test, seed), &folder)?,
         };
         if code != VALID {
             return Ok(code);
@@ -141,7 +142,7 @@ struct Session<'o> {
 }
 
 impl Session<'_> {
-    /*>>run_single*/ fn single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
+    fn run_single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
         let stopwatch = Stopwatch::start();
         let outcome = self.play((test, script), folder, true)?;
         self.conclude(&outcome, &stopwatch, folder)
@@ -156,7 +157,8 @@ impl Session<'_> {
             let outcome = self.play((test, &script), folder, tried == 0)?;
             tried += 1;
             let verdict = outcome.crash.is_none().then(|| outcome.run.judge());
-            let is_invalid = |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No);
+            let is_invalid =
+                |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No);
             match verdict {
                 Some(verdict) if is_invalid(&verdict) => break (outcome, verdict),
                 Some(_) if tried < count => {}
@@ -215,7 +217,8 @@ impl Session<'_> {
         }
         let judge_stopwatch = Stopwatch::start();
         let verdict = run.judge();
-        let timing_line = format!("Judged in {:.2} s. Results: {}", judge_stopwatch.elapsed().as_secs_f64(), path.display());
+        let timing_line =
+            format!("Judged in {:.2} s. Results: {}", judge_stopwatch.elapsed().as_secs_f64(), path.display());
         let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
         let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
         for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
@@ -230,7 +233,9 @@ impl Session<'_> {
             (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
             (false, rules) => vec![verdict.sentence(rules)],
         };
-        self.print(&[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]].concat().join("\n"))?;
+        self.print(
+            &[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]].concat().join("\n"),
+        )?;
         let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {

@@ -51,7 +51,11 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     if custom_exercise.as_ref().is_some_and(|custom_exercise| custom_exercise.coding().is_some()) {
         bail!("a code exercise gives no completion code: use switchyard grade");
     }
-    let report = if link::is_link(text) || text.starts_with('#') { grade_link(text, custom_exercise) } else { replay(text, custom_exercise) }?;
+    let report = if link::is_link(text) || text.starts_with('#') {
+        grade_link(text, custom_exercise)
+    } else {
+        replay(text, custom_exercise)
+    }?;
     output::print(&if options.json { output::json(&report)? + "\n" } else { report.text()? })?;
     Ok(if report.solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
@@ -62,7 +66,9 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
         return Ok(Report { exercise: exercise::puzzle::verify(code)?.to_owned(), solved: true, ..Report::default() });
     }
     let Solved { exercise, inputs, grade, replayed } = match (&custom_exercise, exercise::name_in(code)) {
-        (Some(custom_exercise), _) => custom_exercise.verify(code).map_err(|rejection| explain(rejection, custom_exercise.name()))?,
+        (Some(custom_exercise), _) => {
+            custom_exercise.verify(code).map_err(|rejection| explain(rejection, custom_exercise.name()))?
+        }
         (None, Some(name)) if name.starts_with("own-") => {
             bail!("the code is for a teacher's own exercise: give --exercise")
         }
@@ -94,7 +100,8 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
             Error::msg(message)
         }
     };
-    let assignment = Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
+    let assignment =
+        Assignment::parse(&text).map_err(with_advice).with_context(|| format!("the exercise {source:.60}"))?;
     // Skip the notes for a coding exercise, whose scenario is incomplete without a student's script.
     if assignment.coding().is_none() {
         assignment.config().notes().iter().for_each(output::note);
@@ -107,12 +114,15 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
     let candidate = custom_exercise.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
     let candidate = candidate.filter(|candidate| *candidate.additions() == additions);
-    let Some((exercise, assignment)) = candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate))) else {
+    let Some((exercise, assignment)) =
+        candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
+    else {
         bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
     };
     let exercise = &exercise;
-    let grade =
-        exercise.grade_with(&additions, link.inputs()).map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
+    let grade = exercise
+        .grade_with(&additions, link.inputs())
+        .map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
     // A completion code for a per-student seed needs the student's ID, which a link does not contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
@@ -132,8 +142,8 @@ fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     }
     for (index, condition) in exercise.never.iter().enumerate() {
         let violation = grade.broken.filter(|(violated_index, _)| *violated_index == index);
-let result = violation.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
-add("never", condition.text(), violation.is_none(), result);
+        let result = violation.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
+        add("never", condition.text(), violation.is_none(), result);
     }
     for (condition, &holds) in exercise.end.iter().zip(&grade.end) {
         add("end", condition.text(), holds, if holds { "yes" } else { "no" }.to_owned());

@@ -38,7 +38,7 @@ fn added_keys_survive_files_overrides_links_and_databases() {
 
     let mut session = Session::from_config(config.clone()).unwrap();
     session.seek(Time(5_000_000));
-    let text = RunLink::of(&session).encode();
+    let text = RunLink::from_session(&session).encode();
     assert_eq!(makespan(&folder, &text), 11.0);
     let (opened, divergence) = RunLink::decode(&text).unwrap().open().unwrap();
     assert_eq!(opened.config(), &config);
@@ -95,7 +95,9 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         (world.tally().completed, world.view().metrics.all.wait.mean)
     };
     assert_eq!(run_to_end(""), (3, 0.0), "the time in a device's queue is no wait");
-    for (at, fault) in [1, 4, 8, 13].into_iter().flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault))) {
+    for (at, fault) in
+        [1, 4, 8, 13].into_iter().flat_map(|at| ["crash", "pause", "remove_node"].map(|fault| (at, fault)))
+    {
         assert_eq!(run_to_end(&format!("{{at: {at}s, {fault}: w1}}")).0, 3, "{fault} at {at}");
     }
     let binding_error = RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
@@ -172,7 +174,7 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
     let mut config = RunConfig::parse(text).unwrap();
     folder.write("scale.yaml", &config.to_yaml());
     folder.ok("run scale.yaml");
-    let link = RunLink::of(&Session::from_config(config.clone()).unwrap()).encode();
+    let link = RunLink::from_session(&Session::from_config(config.clone()).unwrap()).encode();
     assert_eq!(RunLink::decode(&link).unwrap().to_config(), config);
     let (_, summary, _) = folder.call(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
     assert!(summary.contains("8, expected 20"), "{summary}");

@@ -25,7 +25,7 @@ fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expecte
     let runs: Vec<_> = (1..=10).map(|seed| measure(text, seed, names)).collect();
     for (index, (name, expected)) in names.iter().zip(expected).enumerate() {
         let [low, high] =
-            Estimate::of(&runs.iter().map(|run| run[index]).collect::<Vec<_>>()).unwrap().interval.unwrap();
+            Estimate::from_values(&runs.iter().map(|run| run[index]).collect::<Vec<_>>()).unwrap().interval.unwrap();
         assert!((low..high).contains(&expected), "{name}: {expected} beside {low} to {high}");
         assert!(high < 1.3 * low, "{name}: {expected} beside {low} to {high}");
     }
@@ -39,11 +39,11 @@ fn erlang_c_wait(servers: u32, load: f64) -> f64 {
 }
 
 fn search(text: &str, start: u32, metric: &str) -> Findings {
-    search_at_once(text, start, metric, 1)
+    search_concurrently(text, start, metric, 1)
 }
 
 /// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes in reverse order of urgency.
-/*>>search_concurrently*/ fn search_at_once(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
+fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
     let plan = FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
     let config = RunConfig::parse(text).unwrap();
     let mut search = FewestSearch::new(&plan);
@@ -84,7 +84,8 @@ fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
     let text = pool(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {
-        let [sequential, concurrent] = [1, 4].map(|concurrency| search_at_once(&text, start, "all.wait.mean", concurrency));
+        let [sequential, concurrent] =
+            [1, 4].map(|concurrency| search_concurrently(&text, start, "all.wait.mean", concurrency));
         assert!(sequential.fewest.is_some(), "from {start}: {sequential:?}, but {concurrent:?}");
         assert!(sequential == concurrent, "from {start}: {sequential:?}, but {concurrent:?}");
     }
@@ -215,7 +216,8 @@ fn units_and_ranges_are_read_as_people_type_them() {
 #[test]
 fn the_write_latency_of_the_control_plane_follows_the_network() {
     let text = "{version: 1, until: 20s, control: {raft: {nodes: 3}}, network: {latency: {fixed: LATENCY}}, nodes: [{}], compare: {probe: 100ms}}";
-    let [near, far] = ["5ms", "15ms"].map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
+    let [near, far] =
+        ["5ms", "15ms"].map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
     assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
 }
 

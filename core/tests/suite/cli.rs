@@ -34,7 +34,7 @@ fn text(bytes: &[u8]) -> String {
 
 /// Runs a command, asserts that it succeeds, and returns its standard output.
 #[track_caller]
-/*>>run_ok*/ fn good(args: &[&str], stdin: &str) -> String {
+fn run_ok(args: &[&str], stdin: &str) -> String {
     let output = call(args, stdin.as_bytes());
     assert!(output.status.success(), "{args:?}: {}", text(&output.stderr));
     text(&output.stdout)
@@ -42,7 +42,7 @@ fn text(bytes: &[u8]) -> String {
 
 /// Runs a command, asserts that it exits with `code` and prints no result, and returns its standard error.
 #[track_caller]
-/*>>run_err*/ fn bad(args: &[&str], stdin: &[u8], code: i32) -> String {
+fn run_err(args: &[&str], stdin: &[u8], code: i32) -> String {
     let output = call(args, stdin);
     assert_eq!(output.status.code(), Some(code), "{args:?}: {}", text(&output.stderr));
     assert_eq!(text(&output.stdout), "", "{args:?} prints no result");
@@ -74,30 +74,30 @@ const SMALL: &str = "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{t
 
 #[test]
 fn run_prints_every_format() {
-    let summary = good(&["run", "-"], SMALL);
+    let summary = run_ok(&["run", "-"], SMALL);
     assert!(summary.starts_with("Small\n"), "{summary}");
     assert!(summary.contains("2 arrived, 2 completed"), "{summary}");
     assert!(summary.contains("fingerprint "), "{summary}");
     let report: serde_json::Value =
-        serde_json::from_str(&good(&["run", "-", "--format", "json"], SMALL)).expect("JSON");
+        serde_json::from_str(&run_ok(&["run", "-", "--format", "json"], SMALL)).expect("JSON");
     assert_eq!(report["metrics"]["makespan"], 5.0);
     assert_eq!(report["tally"]["completed"], 2);
-    let trace = good(&["run", "-", "--format", "ndjson"], SMALL);
+    let trace = run_ok(&["run", "-", "--format", "ndjson"], SMALL);
     for line in trace.lines() {
         let event: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
         assert!(event["kind"]["event"].is_string(), "{line}");
     }
     assert_eq!(report["events"], trace.lines().count());
-    let tasks = good(&["run", "-", "--format", "csv"], SMALL);
+    let tasks = run_ok(&["run", "-", "--format", "csv"], SMALL);
     assert_eq!(
-        without_maker(&tasks),
+        without_provenance(&tasks),
         "task,class,priority,arrival,work,outcome,node,attempts,first_run,completed,response,wait,turnaround,slowdown,late\n\
          T1,tasks,0,0,2,completed,A,1,0,2,0,0,2,1,false\n\
          T2,tasks,0,0,3,completed,A,1,2,5,2,2,5,1.6666666666666667,false\n"
     );
-    let bars = good(&["run", "-", "--format", "gantt-csv"], SMALL);
+    let bars = run_ok(&["run", "-", "--format", "gantt-csv"], SMALL);
     assert_eq!(
-        without_maker(&bars),
+        without_provenance(&bars),
         "node,task,class,attempt,start,end,outcome\nA,T1,tasks,1,0,2,finished\nA,T2,tasks,1,2,5,finished\n"
     );
 }
@@ -109,7 +109,7 @@ fn records(table: &str) -> Vec<Vec<String>> {
 }
 
 /// Returns the CSV `table` without its last column, `made_by`.
-/*>>without_provenance*/ fn without_maker(table: &str) -> String {
+fn without_provenance(table: &str) -> String {
     records(table).iter().map(|row| row[..row.len() - 1].join(",") + "\n").collect()
 }
 
@@ -120,7 +120,7 @@ fn every_output_includes_its_provenance() {
     let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
     let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
-    let output = |command: &[&str], format| good(&[command, &flags, &[format]].concat(), &scenario);
+    let output = |command: &[&str], format| run_ok(&[command, &flags, &[format]].concat(), &scenario);
     let assert_provenance = |json: &serde_json::Value| {
         let actual = (&json["version"], &json["source"], &json["overrides"][0][1], &json["policies"]["queue"]);
         assert_eq!(actual, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
@@ -144,7 +144,7 @@ fn every_output_includes_its_provenance() {
 
 #[test]
 fn trace_times_also_appear_as_microseconds() {
-    let trace = good(&["run", "leader-crash", "--format", "ndjson"], "");
+    let trace = run_ok(&["run", "leader-crash", "--format", "ndjson"], "");
     let mut times = std::collections::BTreeSet::new();
     for line in trace.lines().skip(1) {
         let event: serde_json::Value = serde_json::from_str(line).expect("JSON");
@@ -162,37 +162,37 @@ fn trace_times_also_appear_as_microseconds() {
 
 #[test]
 fn summary_includes_protocol_metrics() {
-    let summary = good(&["run", "leader-crash"], "");
+    let summary = run_ok(&["run", "leader-crash"], "");
     assert!(summary.contains("Raft: 3 leaders, term 3, "), "{summary}");
     assert!(summary.contains(", 288 entries committed"), "{summary}");
-    assert!(!good(&["run", "-"], SMALL).contains("leader"));
+    assert!(!run_ok(&["run", "-"], SMALL).contains("leader"));
 }
 
 #[test]
 fn values_can_be_replaced() {
-    let tasks = good(&["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"], SMALL);
+    let tasks = run_ok(&["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"], SMALL);
     assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
     let seeded = |seed| {
         let args = ["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"];
-        without_maker(&good(&args, ""))
+        without_provenance(&run_ok(&args, ""))
     };
     assert_eq!(seeded("7"), seeded("7"));
     assert_ne!(seeded("7"), seeded("8"));
-    let error_message = bad(&["run", "-", "--set", "policies.queue=fifo"], SMALL.as_bytes(), 1);
+    let error_message = run_err(&["run", "-", "--set", "policies.queue=fifo"], SMALL.as_bytes(), 1);
     assert!(
         error_message.starts_with(
             "error: standard input: policies.queue: there is no queue policy \"fifo\": expected one of fcfs"
         ),
         "{error_message}"
     );
-    bad(&["run", "-", "--set", "seed"], b"", 2);
-    bad(&["run", "-", "--format", "pdf"], b"", 2);
+    run_err(&["run", "-", "--set", "seed"], b"", 2);
+    run_err(&["run", "-", "--format", "pdf"], b"", 2);
 }
 
 #[test]
 fn unmet_expectation_fails_the_run() {
     let with_expectation = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
-    assert!(good(&["run", "-"], &with_expectation("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
+    assert!(run_ok(&["run", "-"], &with_expectation("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
     let output = call(&["run", "-"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
@@ -229,10 +229,10 @@ fn a_shared_link_runs() {
     let scenario = builtin::scenario("convoy-sjf").expect("it is in the table");
     let shared = link::encode(&scenario, &[], Time::ZERO, None);
     let metrics = |summary: String| summary.split_once("made by").expect("the last line").0.to_owned();
-    let expected = metrics(good(&["run", "convoy-sjf"], ""));
-    assert_eq!(metrics(good(&["run", &shared], "")), expected);
-    assert!(good(&["run", &format!("https://example.org/#{shared}")], "").contains("Convoy"));
-    assert_eq!(metrics(good(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
+    let expected = metrics(run_ok(&["run", "convoy-sjf"], ""));
+    assert_eq!(metrics(run_ok(&["run", &shared], "")), expected);
+    assert!(run_ok(&["run", &format!("https://example.org/#{shared}")], "").contains("Convoy"));
+    assert_eq!(metrics(run_ok(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
     let mut session = Session::new(builtin::scenario("playground").expect("it is in the table")).expect("it is sound");
     session.seek(Time(3_000_000));
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
@@ -240,7 +240,10 @@ fn a_shared_link_runs() {
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
     let replay_link = link::encode(session.scenario(), inputs, session.now(), Some(hash));
-    assert!(good(&["run", &replay_link], "").contains("requeued"), "the run comes to the fingerprint that was shared");
+    assert!(
+        run_ok(&["run", &replay_link], "").contains("requeued"),
+        "the run comes to the fingerprint that was shared"
+    );
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
     // A link whose fingerprint does not match still runs, with the usual exit code.
     let run_link = |link: &str| {
@@ -252,7 +255,7 @@ fn a_shared_link_runs() {
     assert_eq!(metrics(summary), expected);
     assert_eq!(note, "note: this version runs the shared scenario differently: equal for 0 events\n");
     // The note names the two checkpoint hashes between which the runs diverge.
-    let mut shared = Link { fingerprint: Some(1), ..Link::of(&session) };
+    let mut shared = Link { fingerprint: Some(1), ..Link::from_session(&session) };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
     shared.marks[2..].iter_mut().for_each(|mark| mark.hash ^= 1);
@@ -266,7 +269,7 @@ fn a_shared_link_runs() {
 fn invalid_input_is_rejected_with_its_location() {
     let error_for = |name: &str, content: &[u8]| {
         let file = Temporary::new(name, content);
-        let error_message = bad(&["run", file.path()], b"", 1);
+        let error_message = run_err(&["run", file.path()], b"", 1);
         assert!(error_message.len() < 600, "{} bytes of complaint", error_message.len());
         let start = format!("error: {}: ", file.path());
         error_message.strip_prefix(&start).unwrap_or_else(|| panic!("{error_message}")).trim_end().to_owned()
@@ -277,7 +280,8 @@ fn invalid_input_is_rejected_with_its_location() {
             .starts_with("line 6, column 10, policies.queue: there is no queue policy")
     );
     assert!(
-        error_for("negative.yaml", &scenario_with("until: -3s\n")).starts_with("line 5, column 8, until: \"-3s\" is not a time")
+        error_for("negative.yaml", &scenario_with("until: -3s\n"))
+            .starts_with("line 5, column 8, until: \"-3s\" is not a time")
     );
     assert_eq!(
         error_for("nan.yaml", &scenario_with("network: {loss: .nan}\n")),
@@ -303,21 +307,23 @@ fn invalid_input_is_rejected_with_its_location() {
     let garbage: Vec<u8> = (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
     let file = Temporary::new("garbage", &garbage);
     assert_eq!(
-        bad(&["run", file.path()], b"", 1),
+        run_err(&["run", file.path()], b"", 1),
         format!("error: {} has 11 MB: expected at most 10 MB\n", file.path())
     );
     error_for("garbage.yaml", &garbage[..9_999_999]);
     let shared = link::encode(&builtin::scenario("playground").expect("it is in the table"), &[], Time(5), None);
-    let error_message = bad(&["run", &shared[..shared.len() / 2]], b"", 1);
+    let error_message = run_err(&["run", &shared[..shared.len() / 2]], b"", 1);
     assert!(error_message.starts_with("error: the link ends after "), "{error_message}");
 }
 
 #[test]
 fn errors_name_missing_inputs() {
-    assert!(bad(&["run", "playgroud"], b"", 1).contains("(did you mean \"playground\"?)"));
-    assert!(bad(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
-    assert!(bad(&["import", "swf", "/no/such/file"], b"", 1).starts_with("error: /no/such/file cannot be opened: "));
-    bad(&["frobnicate"], b"", 2);
+    assert!(run_err(&["run", "playgroud"], b"", 1).contains("(did you mean \"playground\"?)"));
+    assert!(run_err(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
+    assert!(
+        run_err(&["import", "swf", "/no/such/file"], b"", 1).starts_with("error: /no/such/file cannot be opened: ")
+    );
+    run_err(&["frobnicate"], b"", 2);
 }
 
 #[test]
@@ -333,15 +339,15 @@ fn every_command_that_reads_a_table_takes_its_columns() {
         (&["import", "csv", "-"], "work: 5s"),
         (&["homework", "-", "--format", "json", "--sheets", "1"], "\"B\""),
     ] {
-        assert!(bad(args, table.as_bytes(), 1).contains("--column work=HEADING"), "{args:?}");
+        assert!(run_err(args, table.as_bytes(), 1).contains("--column work=HEADING"), "{args:?}");
         let columns = ["--column", "work=Kesto", "--column", "arrival=Saapui", "--column", "name=Tilaus"];
-        let printed = good(&[args, &columns].concat(), table);
+        let printed = run_ok(&[args, &columns].concat(), table);
         assert!(printed.contains(expected), "{args:?}: {printed}");
     }
-    assert!(good(&["run", "-", "--column", "work=Kesto"], table).contains("from standard input, column work=Kesto"));
-    assert!(bad(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\""));
+    assert!(run_ok(&["run", "-", "--column", "work=Kesto"], table).contains("from standard input, column work=Kesto"));
+    assert!(run_err(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\""));
     for args in [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]] {
-        assert!(bad(&[args, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
+        assert!(run_err(&[args, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
     }
 }
 
@@ -355,28 +361,28 @@ fn solve_names_the_fields_that_it_does_not_read() {
 
 #[test]
 fn imports_become_scenarios_that_run() {
-    let scenario = good(&["import", "csv", "-"], "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str());
+    let scenario = run_ok(&["import", "csv", "-"], "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str());
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");
-    assert!(good(&["run", "-"], &scenario).contains("makespan 5.000 s"));
+    assert!(run_ok(&["run", "-"], &scenario).contains("makespan 5.000 s"));
     let file = Temporary::new("imported.yaml", b"");
     let output = call(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
-    assert!(good(&["run", file.path()], "").contains("1 arrived, 1 completed"));
+    assert!(run_ok(&["run", file.path()], "").contains("1 arrived, 1 completed"));
     for (format, foreign, expected) in [
         ("compose", "services: {web: {image: x}}", "1 of 1 containers ready"),
         ("kubernetes", "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n", "1 of 1 containers ready"),
         ("wfcommons", r#"{"name": "w", "workflow": {"tasks": [{"name": "a", "runtimeInSeconds": 2}]}}"#, "1 completed"),
         ("dot", "digraph { a -> b }", "2 arrived, 2 completed"),
     ] {
-        let scenario = good(&["import", format, "-"], foreign);
-        assert!(good(&["run", "-"], &scenario).contains(expected), "{format}");
+        let scenario = run_ok(&["import", format, "-"], foreign);
+        assert!(run_ok(&["run", "-"], &scenario).contains(expected), "{format}");
     }
 }
 
 #[test]
 fn funnels_format_explains_placements() {
-    let printed = good(&["run", "kube-funnel", "--format", "funnels"], "");
+    let printed = run_ok(&["run", "kube-funnel", "--format", "funnels"], "");
     for expected in [
         "0s #17 web-1 goes to west-2, attempt 1\n  nodes                    5\n",
         "  TaintToleration          4  -1  vault: untolerated taint dedicated=db\n",
@@ -386,22 +392,22 @@ fn funnels_format_explains_placements() {
         assert!(printed.contains(expected), "{expected}:\n{printed}");
     }
     let tasks = format!("{SMALL}policies: {{binding: late, place: kube}}\n");
-    let printed = good(&["run", "-", "--format", "funnels"], &tasks);
+    let printed = run_ok(&["run", "-", "--format", "funnels"], &tasks);
     assert!(printed.contains("T1 goes to A, attempt 1\n  nodes                    1\n"), "{printed}");
     assert!(printed.contains("T2 goes to A"), "{printed}");
     assert!(
-        good(&["run", "-", "--format", "funnels"], SMALL).starts_with("no placement by the kube-scheduler's rules\n")
+        run_ok(&["run", "-", "--format", "funnels"], SMALL).starts_with("no placement by the kube-scheduler's rules\n")
     );
 }
 
 #[test]
 fn the_tables_and_the_schema_are_printed() {
-    assert!(good(&["list", "queue"], "").starts_with("fcfs"));
+    assert!(run_ok(&["list", "queue"], "").starts_with("fcfs"));
     for listing in ["queue", "balance", "scenario", "format", "figure", "metric"] {
-        let list: serde_json::Value = serde_json::from_str(&good(&["list", listing, "--json"], "")).expect("JSON");
+        let list: serde_json::Value = serde_json::from_str(&run_ok(&["list", listing, "--json"], "")).expect("JSON");
         assert!(list[0]["key"].is_string(), "{listing}");
     }
-    let schema: serde_json::Value = serde_json::from_str(&good(&["schema"], "")).expect("JSON");
+    let schema: serde_json::Value = serde_json::from_str(&run_ok(&["schema"], "")).expect("JSON");
     assert_eq!(schema["properties"]["version"]["const"], 1);
 }
 
@@ -434,7 +440,7 @@ fn closed_output_pipe_is_not_an_error() {
 
 #[test]
 fn race_prints_every_format() {
-    let summary = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf"], "");
+    let summary = run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf"], "");
     assert_eq!(
         summary.split_once("\nmade by").expect("the last line").0,
         "Convoy effect
@@ -466,7 +472,8 @@ first difference from fcfs
   sjf: at 0s it starts P2 on cpu, and fcfs starts P1 on cpu
 "
     );
-    let rows = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], ""));
+    let rows =
+        without_provenance(&run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], ""));
     let rows: Vec<_> = rows.lines().map(|row| row.split(',').collect::<Vec<_>>()).collect();
     let column = |name: &str| rows[0].iter().position(|heading| *heading == name).expect("the column is there");
     let cells = |name: &str| [rows[1][column(name)], rows[2][column(name)]];
@@ -474,7 +481,7 @@ first difference from fcfs
         [cells("lane"), cells("turnaround_mean"), cells("difference")],
         [["fcfs", "sjf"], ["27", "13"], ["", "-14"]]
     );
-    let json = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--seeds", "2", "--format", "json"], "");
+    let json = run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--seeds", "2", "--format", "json"], "");
     let json: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     let lane = &json["lanes"][1];
     assert_eq!(lane["sets"]["policies.queue"], "sjf");
@@ -483,7 +490,7 @@ first difference from fcfs
     assert_eq!(lane["against_first"]["sooner"], 4);
     // A lane of the race has the same fingerprint as `switchyard run` with that setting.
     let run =
-        good(&["run", "convoy-fcfs", "--set", "policies.queue=sjf", "--set", "expect={}", "--format", "json"], "");
+        run_ok(&["run", "convoy-fcfs", "--set", "policies.queue=sjf", "--set", "expect={}", "--format", "json"], "");
     let run: serde_json::Value = serde_json::from_str(&run).expect("JSON");
     assert_eq!(lane["fingerprint"], run["fingerprint"]);
 }
@@ -493,7 +500,7 @@ fn load_sweep_prints_every_format() {
     let call = |format: &str| {
         let args =
             ["race", "-", "--policy", "nodes=[{speed: 2}],[{count: 2}]", "--sweep", "rho=0.1,0.8", "--seeds", "6"];
-        good(&[&args[..], &["--format", format]].concat(), FAST_OR_TWO)
+        run_ok(&[&args[..], &["--format", format]].concat(), FAST_OR_TWO)
     };
     let summary = call("text");
     assert!(summary.contains("at rising load, 6 seeds starting at 0"), "{summary}");
@@ -506,8 +513,11 @@ fn load_sweep_prints_every_format() {
     assert_eq!(crossing["to"], 1);
     assert_eq!(crossing["clear"], true);
     let rho = crossing["rho"].as_f64().expect("a load");
-    assert!(summary.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")), "{summary}");
-    let csv = without_maker(&call("csv"));
+    assert!(
+        summary.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")),
+        "{summary}"
+    );
+    let csv = without_provenance(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
     assert_eq!(rows[0], "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99");
     let first = &json["points"][0]["lanes"][0]["mean"]["mean"];
@@ -518,7 +528,7 @@ fn load_sweep_prints_every_format() {
 #[test]
 fn load_sweep_names_no_winner_without_a_significant_difference() {
     let args = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
-    let summary = good(&args, "");
+    let summary = run_ok(&args, "");
     assert_eq!(summary.matches("no lane is significantly better at any load").count(), 2, "{summary}");
     assert_eq!(summary.matches('*').count(), 1, "only the legend has one: {summary}");
 }
@@ -536,24 +546,25 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     let policies_with = |queue: &str| scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies;
     let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
     let shared = Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
-    let rows = without_maker(&good(&["race", &shared, "--format", "csv"], ""));
-    let expected_rows = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
+    let rows = without_provenance(&run_ok(&["race", &shared, "--format", "csv"], ""));
+    let expected_rows =
+        without_provenance(&run_ok(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
     let metrics =
         |text: &str| text.lines().map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned())).collect::<Vec<_>>();
     assert_eq!(rows.lines().count(), 4);
     assert_eq!(metrics(&rows), metrics(&expected_rows));
     assert!(rows.lines().nth(2).is_some_and(|row| row.starts_with("sjf,")), "{rows}");
     // Flags take precedence over the link's lanes.
-    let overridden = good(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
+    let overridden = run_ok(&["race", &shared, "--policy", "queue=lpt,edf", "--format", "csv"], "");
     assert!(overridden.lines().count() == 3, "{overridden}");
     assert!(overridden.contains("\nlpt,"), "{overridden}");
     let link_without_lanes = link::encode(&scenario, &[], Time::ZERO, None);
-    assert!(bad(&["race", &link_without_lanes], b"", 2).contains("a link that was shared as a race"));
+    assert!(run_err(&["race", &link_without_lanes], b"", 2).contains("a link that was shared as a race"));
 }
 
 #[test]
 fn invalid_race_is_rejected_with_its_location() {
-    let error_for = |args: &[&str], code: i32| bad(&[&["race"], args].concat(), SMALL.as_bytes(), code);
+    let error_for = |args: &[&str], code: i32| run_err(&[&["race"], args].concat(), SMALL.as_bytes(), code);
     let policy = ["-", "--policy", "queue=fcfs,sjf"];
     for (args, code, expected) in [
         (&["-"][..], 2, "--policy"),
@@ -589,10 +600,10 @@ fn solving_link_earns_a_valid_completion_code() {
     let shared = |inputs: &[_]| link::encode(&exercise.scenario, inputs, Time::ZERO, None);
 
     let solved: Vec<_> = inputs("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]");
-    let printed = good(&["verify-code", &shared(&solved)], "");
+    let printed = run_ok(&["verify-code", &shared(&solved)], "");
     assert!(printed.starts_with("partition: solved\n  reach  two leaders: at 4."), "{printed}");
     let code = printed.lines().find_map(|line| line.trim().strip_prefix("code ")).expect("a code is printed").trim();
-    let printed = good(&["verify-code", code], "");
+    let printed = run_ok(&["verify-code", code], "");
     assert!(printed.contains(r#"  by     {"at":"4s","isolate":"n1"}"#), "{printed}");
 
     let output = call(&["verify-code", &shared(&solved[..1])], b"");
@@ -607,16 +618,16 @@ fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
     let file = "scenario: first-election\nset: [until=2s]\nmay: [crash]\ninputs_max: 1\nreach: [n2 is down]";
     let assignment = switchyard::exercise::Assignment::parse(file).unwrap();
     let code = assignment.code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap()).unwrap();
-    let printed = good(&["verify-code", &code, "--exercise", &assignment.link()], "");
+    let printed = run_ok(&["verify-code", &code, "--exercise", &assignment.link()], "");
     assert!(printed.starts_with(&format!("{}: solved\n  reach  n2 is down: at 1s", assignment.name())), "{printed}");
-    assert!(bad(&["verify-code", &code], b"", 1).contains("give --exercise"));
-    assert!(bad(&["verify-code", &code, "--exercise", "queues"], b"", 1).contains("not for queues"));
+    assert!(run_err(&["verify-code", &code], b"", 1).contains("give --exercise"));
+    assert!(run_err(&["verify-code", &code, "--exercise", "queues"], b"", 1).contains("not for queues"));
 }
 
 #[test]
 fn puzzle_code_is_verified() {
     assert_eq!(
-        good(&["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()], ""),
+        run_ok(&["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()], ""),
         "quorums: solved\n"
     );
 }
@@ -631,7 +642,7 @@ fn invalid_codes_and_links_are_rejected_with_a_reason() {
         (playground.as_str(), "the link's scenario belongs to no exercise"),
     ];
     for (argument, reason) in cases {
-        let printed = bad(&["verify-code", argument], b"", 1);
+        let printed = run_err(&["verify-code", argument], b"", 1);
         assert!(printed.contains(reason), "{printed}");
     }
 }

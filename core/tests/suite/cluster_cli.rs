@@ -13,7 +13,7 @@ const NODE: &str = "kind: Node\nmetadata: {name: n1}\nstatus: {allocatable: {cpu
 const POD: &str = "kind: Pod\nmetadata: {name: web}\nspec: {containers: [{resources: {requests: {cpu: 1500m}}}]}\n";
 
 /// Runs `switchyard cluster` and returns its exit code, standard output and standard error.
-/*>>run_cluster*/ fn ask(args: &[&str], stdin: &str) -> (i32, String, String) {
+fn run_cluster(args: &[&str], stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command.arg("cluster").args(args).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
@@ -45,7 +45,7 @@ fn the_exit_code_is_the_answer() {
         ("missing.yaml repack", 1, "missing.yaml cannot be read"),
         ("example drain", 2, "<NODE>"),
     ] {
-        let (exit_code, out, error) = ask(&call.split(' ').collect::<Vec<_>>(), "");
+        let (exit_code, out, error) = run_cluster(&call.split(' ').collect::<Vec<_>>(), "");
         assert_eq!(exit_code, code, "{call}: {out}{error}");
         assert!(if matches!(code, 0 | 3) { &out } else { &error }.contains(expected), "{call}: {out}{error}");
     }
@@ -58,7 +58,7 @@ fn a_folder_is_read_and_the_answer_is_json() {
     for (name, text) in [("nodes/n1.yml", NODE), ("pod.yaml", POD), ("notes.txt", "{"), (".hidden.yaml", "{")] {
         fs::write(folder.join(name), text).unwrap();
     }
-    let (code, out, _) = ask(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
+    let (code, out, _) = run_cluster(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
     assert_eq!(code, 0);
     assert_eq!(&serde_json::from_str::<Value>(&out).unwrap()["count"], &Value::from(2));
 }
@@ -67,7 +67,7 @@ fn a_folder_is_read_and_the_answer_is_json() {
 fn unchecked_constraint_prevents_a_positive_answer() {
     let dump = format!("{NODE}---\n{}", POD.replace("spec: {", "spec: {runtimeClassName: kata, "));
     for question in ["why", "fits"] {
-        let (code, out, error) = ask(&["-", question, "web"], &dump);
+        let (code, out, error) = run_cluster(&["-", question, "web"], &dump);
         assert!(code == 3, "{out}{error}");
         assert!(out.contains("Not checked: RuntimeClass kata."), "{out}{error}");
         assert!(error.is_empty(), "{out}{error}");
@@ -76,15 +76,15 @@ fn unchecked_constraint_prevents_a_positive_answer() {
 
 #[test]
 fn an_anonymous_dump_is_read_again() {
-    let (_, dump, _) = ask(&["example", "anonymize"], "");
+    let (_, dump, _) = run_cluster(&["example", "anonymize"], "");
     assert!(!dump.contains("checkout"));
-    assert!(ask(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
+    assert!(run_cluster(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
 }
 
 #[test]
 fn control_characters_in_names_do_not_reach_the_terminal() {
-    let (code, out, error) = ask(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
+    let (code, out, error) = run_cluster(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
     assert!(code == 1, "{error:?}");
     assert!(!(out + &error).contains('\u{1b}'), "{error:?}");
-    assert!(ask(&["-"], &NODE.replace("n1", "\"n\\e\"")).1.contains("n\u{fffd}"));
+    assert!(run_cluster(&["-"], &NODE.replace("n1", "\"n\\e\"")).1.contains("n\u{fffd}"));
 }

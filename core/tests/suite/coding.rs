@@ -6,7 +6,7 @@
 use switchyard::exercise::{Assignment, CODE_EXERCISES, Judged};
 use switchyard::script::Script;
 
-/*>>CUSTOM_EXERCISE*/ const OWN: &str = "task: Place them.
+const CUSTOM_EXERCISE: &str = "task: Place them.
 scenario:
   version: 1
   until: 1m
@@ -18,7 +18,7 @@ start: 'fn score(task, node) { 0 }'
 seeds: 3
 tests: [{metric: all.wait.mean, max: 1.0, reference: as-is}]";
 
-/*>>grade_script*/ fn judged(file: &str, source: &str, seeds: &[u64]) -> Judged {
+fn grade_script(file: &str, source: &str, seeds: &[u64]) -> Judged {
     switchyard::script::install();
     Assignment::parse(file).unwrap().coding().unwrap().judge(&Script::new(source), seeds).remove(0)
 }
@@ -30,31 +30,33 @@ fn every_exercise_has_texts_in_both_languages() {
         let file = assignment.file();
         let mut texts =
             [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|test| &test.say));
-        assert!(texts.all(|text| text.say("en") != text.say("zh")), "{key}");
+        assert!(texts.all(|text| text.translate("en") != text.translate("zh")), "{key}");
         assert!(assignment.link() == *key, "{key}");
     }
 }
 
 #[test]
 fn seeds_cycle_through_the_variants() {
-    let varied = Assignment::parse(&format!("{OWN}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]")).unwrap();
+    let varied =
+        Assignment::parse(&format!("{CUSTOM_EXERCISE}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]")).unwrap();
     let coding = varied.coding().unwrap();
     let counts = coding.seeds_from(1_000).into_iter().map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
     assert_eq!(counts.map(usize::from).sum::<usize>(), 2 + 3 + 4);
-    assert_ne!(varied.name(), Assignment::parse(OWN).unwrap().name());
+    assert_ne!(varied.name(), Assignment::parse(CUSTOM_EXERCISE).unwrap().name());
 }
 
 #[test]
 fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
-    assert!(judged(OWN, "fn score(task, node) { 0 }", &[]).passed);
-    let large_exercise = OWN.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
+    assert!(grade_script(CUSTOM_EXERCISE, "fn score(task, node) { 0 }", &[]).passed);
+    let large_exercise =
+        CUSTOM_EXERCISE.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
     for (file, body, expected) in [
-        (OWN, "()", "only 0 tasks were completed"),
-        (OWN, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
-        (OWN, "task.wrok", "wrok"),
+        (CUSTOM_EXERCISE, "()", "only 0 tasks were completed"),
+        (CUSTOM_EXERCISE, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
+        (CUSTOM_EXERCISE, "task.wrok", "wrok"),
         (&large_exercise, "for i in 0..20000 {} 0", "too slow"),
     ] {
-        let result = judged(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
+        let result = grade_script(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
         assert!(!result.passed, "{body}: {result:?}");
         assert!(result.fault.as_ref().unwrap().message.contains(expected), "{body}: {result:?}");
     }
@@ -62,15 +64,15 @@ fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
 
 #[test]
 fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
-    let file = OWN.replace("1.0, reference: as-is", "100");
+    let file = CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100");
     let source = "fn score(task, node) { 0 }";
-    let results = [1, 2, 3, 4].map(|seed| judged(&file, source, &[seed]));
+    let results = [1, 2, 3, 4].map(|seed| grade_script(&file, source, &[seed]));
     let worst = results.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
-    assert_eq!(judged(&file, source, &[1, 2, 3, 4]), *worst);
+    assert_eq!(grade_script(&file, source, &[1, 2, 3, 4]), *worst);
     let tight = file.replace("100", &(worst.value.unwrap() - 1e-6).to_string());
     assert!(worst.passed);
-    assert!(!judged(&tight, source, &[1, 2, 3, 4]).passed);
-    let unmeasured = judged(&file.replace("all.wait.mean", "clients.failed"), source, &[1]);
+    assert!(!grade_script(&tight, source, &[1, 2, 3, 4]).passed);
+    let unmeasured = grade_script(&file.replace("all.wait.mean", "clients.failed"), source, &[1]);
     assert!(!unmeasured.passed);
     assert_eq!(unmeasured.value, None);
 }
@@ -78,11 +80,11 @@ fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
 #[test]
 fn exercise_name_depends_on_its_rules_and_it_has_no_completion_code() {
     let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
-    let assignment = Assignment::parse(OWN).unwrap();
-    assert!(Assignment::is_file(OWN));
+    let assignment = Assignment::parse(CUSTOM_EXERCISE).unwrap();
+    assert!(Assignment::is_file(CUSTOM_EXERCISE));
     assert!(assignment.code(&[]).is_err());
-    assert_eq!([name(&assignment.link()), name(&OWN.replace("{ 0 }", "{ 1 }"))], [assignment.name(); 2]);
-    assert_ne!(name(&OWN.replace("1.0", "1.5")), assignment.name());
+    assert_eq!([name(&assignment.link()), name(&CUSTOM_EXERCISE.replace("{ 0 }", "{ 1 }"))], [assignment.name(); 2]);
+    assert_ne!(name(&CUSTOM_EXERCISE.replace("1.0", "1.5")), assignment.name());
 }
 
 #[test]
@@ -99,16 +101,19 @@ fn a_wrong_file_is_refused() {
         ("seeds: 3", "seeds: 1\nvariants: [[seed=2]]", "more seeds than variants"),
         ("as-is", "best_fti", "best_fit"),
     ] {
-        let error = Assignment::parse(&OWN.replace(original, replacement)).unwrap_err();
+        let error = Assignment::parse(&CUSTOM_EXERCISE.replace(original, replacement)).unwrap_err();
         assert!(error.contains(expected), "{replacement}: {error}");
     }
 }
 
 #[test]
 fn a_statistic_without_samples_meets_no_bound() {
-    let file = OWN.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
+    let file = CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
     for metric in ["all.wait.mean", "turns.longest_wait"] {
-        assert!(!judged(&file.replace("all.wait.mean", metric), "fn score(task, node) { 0 }", &[1]).passed, "{metric}");
+        assert!(
+            !grade_script(&file.replace("all.wait.mean", metric), "fn score(task, node) { 0 }", &[1]).passed,
+            "{metric}"
+        );
     }
 }
 
@@ -121,6 +126,6 @@ start: 'fn key(task, now) { 0 }'
 tests: [{metric: turns.longest_wait, max: 2}]";
     for (quantum, seconds) in [("()", 8.0), ("1", 2.0), ("if task.done == 0 { 1 }", 6.0)] {
         let source = format!("fn key(task, now) {{ task.turn }} fn quantum(task) {{ {quantum} }}");
-        assert_eq!(judged(file, &source, &[1]).value, Some(seconds), "{quantum}");
+        assert_eq!(grade_script(file, &source, &[1]).value, Some(seconds), "{quantum}");
     }
 }

@@ -94,7 +94,8 @@ fn grades_and_codes_are_printed_as_json() {
     let folder = folder("json");
     let print = |args: &str| serde_json::from_str::<Value>(&folder.call(args).1).unwrap();
     let graded = print("grade clocks in[1]/* missing.txt --json");
-    let scores: Vec<_> = graded["submissions"].as_array().unwrap().iter().map(|submission| &submission["score"]).collect();
+    let scores: Vec<_> =
+        graded["submissions"].as_array().unwrap().iter().map(|submission| &submission["score"]).collect();
     assert_eq!(json!(scores), json!([1, 0, null]));
     let verified = print(&format!("verify-code {} --json", folder.read("in[1]/ada.txt")));
     assert_eq!(&verified["exercise"], &json!("clocks"));

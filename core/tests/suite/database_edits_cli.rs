@@ -11,7 +11,7 @@ const PLAN: &str =
     "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
 
 /// Returns a folder whose `a.db` holds two runs and a sweep.
-/*>>folder_with_database*/ fn filled(name: &str) -> Folder {
+fn folder_with_database(name: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("plan.yaml", PLAN);
     for args in ["run convoy-fcfs", "run convoy-sjf --all-events", "sweep plan.yaml"] {
@@ -27,13 +27,13 @@ fn count(folder: &Folder, column: &str, number: u32) -> u32 {
     folder.rows("a.db", &tables).lines().map(|table| rows(table).parse::<u32>().unwrap()).sum()
 }
 
-/*>>execute_sql*/ fn change(folder: &Folder, statements: &str) {
+fn execute_sql(folder: &Folder, statements: &str) {
     folder.db("a.db").execute_batch(&format!("PRAGMA foreign_keys = OFF; {statements}")).unwrap();
 }
 
 #[test]
 fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
-    let folder = filled("deleted");
+    let folder = folder_with_database("deleted");
     let listed: Value = serde_json::from_str(&folder.ok("show a.db --format json")).unwrap();
     let sweep = ["sweep", "title", "state", "trials", "planned"].map(|field| &listed["sweeps"][0][field]);
     assert_eq!(json!(sweep), json!([1, "two", "finished", 4, 4]));
@@ -51,8 +51,8 @@ fn delete_removes_exactly_the_rows_of_its_run_or_sweep() {
 
 #[test]
 fn nothing_inherits_the_rows_that_a_deletion_with_sql_has_left() {
-    let folder = filled("orphans");
-    change(&folder, "DELETE FROM runs WHERE run = 2; DELETE FROM sweeps");
+    let folder = folder_with_database("orphans");
+    execute_sql(&folder, "DELETE FROM runs WHERE run = 2; DELETE FROM sweeps");
     assert!(folder.call("run convoy-fcfs --store a.db").2.contains("stored as run 3"));
     folder.write("plan.yaml", &PLAN.replace("fcfs, sjf", "sjf, fcfs"));
     assert_eq!(folder.ok("sweep plan.yaml --store a.db"), folder.ok("sweep plan.yaml"));
@@ -82,12 +82,12 @@ fn a_writer_ends_when_its_run_or_sweep_is_deleted() {
 
 #[test]
 fn restored_dump_with_added_columns_accepts_runs_and_trials() {
-    let folder = filled("columns");
+    let folder = folder_with_database("columns");
     for table in folder.rows("a.db", "SELECT name FROM sqlite_schema WHERE type = 'table'").lines() {
-        change(&folder, &format!("ALTER TABLE {table} ADD COLUMN note TEXT DEFAULT 'mine'"));
+        execute_sql(&folder, &format!("ALTER TABLE {table} ADD COLUMN note TEXT DEFAULT 'mine'"));
     }
     // Imitate a database restored from `.dump`, which omits these header fields.
-    change(&folder, "PRAGMA application_id = 0; PRAGMA user_version = 0");
+    execute_sql(&folder, "PRAGMA application_id = 0; PRAGMA user_version = 0");
     assert!(folder.ok("show a.db 1").contains("finished"));
     folder.ok("run convoy-fcfs --store a.db");
     assert_eq!(folder.rows("a.db", "SELECT note, user_version FROM runs, pragma_user_version WHERE run = 3"), "mine,1");
@@ -98,7 +98,7 @@ fn restored_dump_with_added_columns_accepts_runs_and_trials() {
 #[cfg(unix)]
 #[test]
 fn a_database_is_read_where_its_log_cannot_be_made() {
-    let folder = filled("read only?%41");
+    let folder = folder_with_database("read only?%41");
     let listed = folder.ok("show a.db");
     // Block the write-ahead log with a dangling symbolic link, which SQLite does not follow. Permissions would not stop root.
     std::os::unix::fs::symlink("none/log", folder.0.join("a.db-wal")).unwrap();

@@ -11,8 +11,8 @@ use switchyard::exercise::Assignment;
 use switchyard::scenario::{Step, from_text};
 use zip::write::{SimpleFileOptions, ZipWriter};
 
-/*>>PASSING_SCRIPT*/ const RIGHT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
-/*>>FAILING_SCRIPT*/ const WRONG: &[u8] = b"fn key(task, now) { task.arrival }";
+const PASSING_SCRIPT: &[u8] = b"fn key(task, now) { task.remaining }\nfn preemptive() { true }";
+const FAILING_SCRIPT: &[u8] = b"fn key(task, now) { task.arrival }";
 
 pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
@@ -97,20 +97,23 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
     let online_text =
         b"<html><head><title>fn {</title></head><body><p>// a &lt; b<br>fn&nbsp;key(task, now) { task.remaining }</p>\
                   <p>fn preemptive() { 1 &lt; 2 }</p></body></html>";
-    let student_zip =
-        zipped(&[("work/policy.rhai", RIGHT), ("work/notes.txt", b"Thanks"), ("__MACOSX/._policy.rhai", b"\0")]);
+    let student_zip = zipped(&[
+        ("work/policy.rhai", PASSING_SCRIPT),
+        ("work/notes.txt", b"Thanks"),
+        ("__MACOSX/._policy.rhai", b"\0"),
+    ]);
     let files: [(&str, &[u8]); 8] = [
-        ("A_1_assignsubmission_file/policy.rhai", RIGHT),
+        ("A_1_assignsubmission_file/policy.rhai", PASSING_SCRIPT),
         ("A_1_assignsubmission_onlinetext/onlinetext.html", b"<p>See the file</p>"),
         ("B_2_assignsubmission_onlinetext/onlinetext.html", online_text),
         ("C_3_assignsubmission_file/mine.zip", &student_zip),
         ("D_4_assignsubmission_file/policy.pdf", b"%PDF-1.7"),
-        ("E_5_assignsubmission_file_policy.rhai", WRONG),
+        ("E_5_assignsubmission_file_policy.rhai", FAILING_SCRIPT),
         (
             "F_6_assignsubmission_file/a.rhai",
             "fn key(task, now) { 0 – 0 + task.remaining }\nfn preemptive（） { true }".as_bytes(),
         ),
-        ("G_7_assignsubmission_file/a.rhai", &[b"// \xd7\xee\xb6\xcc\xca\xa3\xd3\xe0\n", RIGHT].concat()),
+        ("G_7_assignsubmission_file/a.rhai", &[b"// \xd7\xee\xb6\xcc\xca\xa3\xd3\xe0\n", PASSING_SCRIPT].concat()),
     ];
     let expected = [
         "A|1|2|graded|1",
@@ -138,14 +141,14 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
 fn each_student_is_one_row_whatever_the_layout() {
     let files: [(&str, &[u8]); 11] = [
         ("quiz.txt", b"Name\tScript\na\tfn key(task, now) { task.remaining } fn preemptive() { true }\nb\t-"),
-        ("canvas/a_11_901_policy.rhai", WRONG),
-        ("canvas/a_LATE_11_902_policy-1.rhai", RIGHT),
-        ("canvas/b_12_903_policy.rhai", WRONG),
-        ("flat/a.rhai", RIGHT),
-        ("flat/b.rhai", WRONG),
-        ("nested/a/policy.rhai", RIGHT),
+        ("canvas/a_11_901_policy.rhai", FAILING_SCRIPT),
+        ("canvas/a_LATE_11_902_policy-1.rhai", PASSING_SCRIPT),
+        ("canvas/b_12_903_policy.rhai", FAILING_SCRIPT),
+        ("flat/a.rhai", PASSING_SCRIPT),
+        ("flat/b.rhai", FAILING_SCRIPT),
+        ("nested/a/policy.rhai", PASSING_SCRIPT),
         ("nested/a/README.md", b"fn key(task, now) { task.work }"),
-        ("nested/b/src/policy.txt", WRONG),
+        ("nested/b/src/policy.txt", FAILING_SCRIPT),
         ("nested/.DS_Store", b"\0"),
         ("quiz.csv", b"Name,Script\na,\"fn key(task, now) { task.remaining }\nfn preemptive() { true }\"\nb,\na,fn {"),
     ];
@@ -178,7 +181,10 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
     let workbook = workbook(&[("A", rows)]);
     let folder = folder("workbook", &[("class.xlsx", &workbook)]);
     let [gradebook, notes] = call(&folder, "class class.xlsx --format gradebook --bom");
-    assert_eq!(gradebook, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n", "{notes}");
+    assert_eq!(
+        gradebook, "\u{feff}Student,queues,Solved,ID\n甲,1,1,2027001\n乙,0,0,2027002\n丙,,,2027003\n",
+        "{notes}"
+    );
     assert!(notes.contains("not read: 1 of 3"), "{notes}");
     let (rows, _) = grades(&folder, "queues class.xlsx", &["id", "score", "code_given_to"]);
     assert_eq!(rows, ["2027001|1|2027001", "2027002|0|2027001", "2027003||"]);
@@ -187,7 +193,7 @@ fn a_workbook_is_read_by_both_commands_and_a_code_counts_for_its_owner() {
 #[test]
 fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
     let with_size = |size: u32| {
-        let mut zip = zipped(&[("a.rhai", RIGHT)]);
+        let mut zip = zipped(&[("a.rhai", PASSING_SCRIPT)]);
         let entry = zip.windows(4).position(|magic| magic == b"PK\x01\x02").unwrap();
         zip[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
         zip
@@ -195,9 +201,9 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
     for (zip, expected) in [
         (with_size(3_000_000_000), "unpacks to more than 500 MB"),
         (zipped(&[("a/own.zip", &with_size(3_000_000_000))]), "unpacks to more than 500 MB"),
-        (zipped(&[("a/../../a.rhai", RIGHT)]), "outside its folder"),
-        (zipped(&[("/a.rhai", RIGHT)]), "outside its folder"),
-        (zipped(&[("C:\\a.rhai", RIGHT)]), "outside its folder"),
+        (zipped(&[("a/../../a.rhai", PASSING_SCRIPT)]), "outside its folder"),
+        (zipped(&[("/a.rhai", PASSING_SCRIPT)]), "outside its folder"),
+        (zipped(&[("C:\\a.rhai", PASSING_SCRIPT)]), "outside its folder"),
         (with_size(5), "not read"),
     ] {
         let (rows, _) =
@@ -210,7 +216,10 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
 
 #[test]
 fn one_archive_that_is_too_large_leaves_the_other_students_their_grades() {
-    let folder = folder("large", &[("all/a.rhai", RIGHT), ("all/b.zip", b"PK\x03\x04"), ("all/c.rhai", RIGHT)]);
+    let folder = folder(
+        "large",
+        &[("all/a.rhai", PASSING_SCRIPT), ("all/b.zip", b"PK\x03\x04"), ("all/c.rhai", PASSING_SCRIPT)],
+    );
     let large = folder.join("all/b.zip");
     fs::File::options().write(true).open(&large).unwrap().set_len(500_000_001).unwrap();
     let (rows, _) = grades(&folder, "write-shortest all", &["state", "failure"]);

@@ -42,7 +42,7 @@ fn parsed_only(script: &str) -> String {
 }
 
 /// Runs the examples in `chapter` and returns a description of each failure.
-/*>>example_failures*/ fn faults(chapter: &Path) -> Vec<String> {
+fn example_failures(chapter: &Path) -> Vec<String> {
     switchyard::script::install();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
@@ -53,7 +53,9 @@ fn parsed_only(script: &str) -> String {
         let (info_string, body) = block.split_once('\n').unwrap();
         let (language, option) = info_string.split_once(',').unwrap_or((info_string, ""));
         let failure = match (language, option.split_once('=').unwrap_or((option, ""))) {
-            (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n")).err().map(|error| error.to_string()),
+            (_, ("file", name)) => {
+                fs::write(folder.join(name), format!("{body}\n")).err().map(|error| error.to_string())
+            }
             ("yaml", _) => {
                 Scenario::parse(body).err().filter(|_| LabInput::open(body).is_err()).map(|error| error.to_string())
             }
@@ -80,7 +82,7 @@ fn every_example_runs() {
     let manual = fs::read_dir(repository().join("static/manual/en")).unwrap().map(|entry| entry.unwrap().path());
     let chapters: Vec<PathBuf> = manual.chain([repository().join("README.md")]).collect();
     assert!(chapters.len() > 20);
-    let failures: Vec<_> = chapters.iter().flat_map(|chapter| faults(chapter)).collect();
+    let failures: Vec<_> = chapters.iter().flat_map(|chapter| example_failures(chapter)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 
@@ -134,7 +136,7 @@ fn a_wrong_example_is_noticed() {
         "sh,needs=x\nswitchyard run --x",
     ];
     fs::write(&chapter, blocks.map(|block| format!("\n```{block}\n```\n")).concat()).unwrap();
-    assert_eq!(faults(&chapter).len(), blocks.len());
+    assert_eq!(example_failures(&chapter).len(), blocks.len());
 }
 
 #[test]

@@ -14,7 +14,7 @@ use std::process::{Command, Stdio};
 const MANUAL: &str = include_str!("../../../static/manual/en/prometheus.md");
 
 /// A scenario that produces every metric on the dashboard and has an alarm of each kind.
-/*>>MONITORED_SCENARIO*/ const WATCHED: &str = r#"
+const MONITORED_SCENARIO: &str = r#"
 version: 1
 title: 'a "b" \ c'
 until: 10s
@@ -33,9 +33,9 @@ alarms:
   - {name: Burn, metric: burn_rate, objective: 0.99, above: 0, over: 12m}
 "#;
 
-/*>>folder_with_scenario*/ fn watched(name: &str) -> Folder {
+fn folder_with_scenario(name: &str) -> Folder {
     let folder = Folder::new(name);
-    folder.write("watched.yaml", WATCHED);
+    folder.write("watched.yaml", MONITORED_SCENARIO);
     folder
 }
 
@@ -97,7 +97,7 @@ impl Prometheus {
     }
 
     /// Evaluates a PromQL query and returns its values, without any NaN.
-    /*>>query*/ fn ask(&self, query: &str) -> Vec<f64> {
+    fn query(&self, query: &str) -> Vec<f64> {
         let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
         let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
         let response: Value = serde_json::from_str(&body).unwrap();
@@ -115,7 +115,7 @@ impl Prometheus {
         let step: u32 = target["interval"].as_str().unwrap().trim_end_matches('s').parse().unwrap();
         let window = format!("{}s", SAMPLES_PER_RATE * step);
         let query = target["expr"].as_str().unwrap().replace("$__rate_interval", &window);
-        self.ask(&format!("max_over_time(({query})[5m:{step}s])"))
+        self.query(&format!("max_over_time(({query})[5m:{step}s])"))
     }
 
     /// Asserts that a run of `alarms` fills every panel except those that ask for a control plane.
@@ -129,7 +129,7 @@ impl Prometheus {
     }
 
     /// Asserts that every query of the dashboard and the alert rules has data, and that the final values match the run's report.
-    /*>>assert_matches_run*/ fn agrees_with(&self, folder: &Folder) {
+    fn assert_matches_run(&self, folder: &Folder) {
         let panels = dashboard_panels(folder);
         let targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
         let mut queries: Vec<_> =
@@ -139,11 +139,11 @@ impl Prometheus {
         queries.extend(rules.map(|rule| serde_json::from_str::<String>(rule).unwrap()));
         assert!(queries.len() > 20);
         for query in queries {
-            assert!(!self.ask(&query).is_empty(), "{query}");
+            assert!(!self.query(&query).is_empty(), "{query}");
         }
         let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
-        assert_eq!(self.ask("switchyard_tasks_completed_total"), [report["tally"]["completed"].as_f64().unwrap()]);
-        assert_eq!(self.ask(r#"switchyard_run_info{scenario='a "b" \\ c'}"#), [1.0]);
+        assert_eq!(self.query("switchyard_tasks_completed_total"), [report["tally"]["completed"].as_f64().unwrap()]);
+        assert_eq!(self.query(r#"switchyard_run_info{scenario='a "b" \\ c'}"#), [1.0]);
     }
 }
 
@@ -152,13 +152,13 @@ fn prometheus_takes_a_backfilled_run_and_its_rules() {
     if !has_prometheus() {
         return;
     }
-    let folder = watched("backfilled");
+    let folder = folder_with_scenario("backfilled");
     folder.ok("run watched.yaml --format alert-rules -o rules.yml");
     promtool(&folder, "check rules rules.yml", "rules.yml");
     folder.ok("run watched.yaml --format openmetrics -o run.om");
     promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
     let time = last_timestamp(&folder.read("run.om")).to_string();
-    Prometheus { time, ..Prometheus::start(&folder, "{}") }.agrees_with(&folder);
+    Prometheus { time, ..Prometheus::start(&folder, "{}") }.assert_matches_run(&folder);
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn last_timestamp(openmetrics: &str) -> f64 {
 
 #[test]
 fn backfilled_samples_end_before_the_head_block_of_prometheus() {
-    let last = last_timestamp(&watched("age").ok("run watched.yaml --format openmetrics"));
+    let last = last_timestamp(&folder_with_scenario("age").ok("run watched.yaml --format openmetrics"));
     let hours = (std::time::UNIX_EPOCH.elapsed().unwrap().as_secs_f64() - last) / 3_600.0;
     assert!((4.0..4.1).contains(&hours), "{hours}");
 }
@@ -203,15 +203,15 @@ fn prometheus_scrapes_a_live_run() {
     if !has_prometheus() {
         return;
     }
-    let folder = watched("scraped");
+    let folder = folder_with_scenario("scraped");
     // Prometheus needs five seconds until its first scrape, so choose the address now and start the run after that scrape.
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let job = format!("{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}");
     let prometheus = Prometheus::start(&folder, &format!("scrape_configs: [{job}]"));
-    eventually("the first scrape", || !prometheus.ask("up").is_empty());
+    eventually("the first scrape", || !prometheus.query("up").is_empty());
     let _running = folder.start(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
-    eventually("the end of the run", || prometheus.ask("switchyard_simulated_seconds") == [10.0]);
-    prometheus.agrees_with(&folder);
+    eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [10.0]);
+    prometheus.assert_matches_run(&folder);
     folder.write("scraped", &get(&address, "/metrics").unwrap().1);
     promtool(&folder, "check metrics", "scraped");
 }
@@ -226,12 +226,12 @@ fn the_live_example_of_the_manual_fills_the_dashboard() {
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let config = MANUAL.split("```").find_map(|block| block.strip_prefix("yaml,file=prometheus.yml")).unwrap();
     let prometheus = Prometheus::start(&folder, &config.replace(MANUAL_ADDRESS, &address));
-    eventually("the first scrape", || !prometheus.ask("up").is_empty());
+    eventually("the first scrape", || !prometheus.query("up").is_empty());
     // At the manual's speed, the run takes 50 s.
     let speed = switchyard_support::scope::cases("--speed 12 ", "--speed 1 ");
     let call = manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
     let _running = folder.start(&call);
-    eventually("the end of the run", || prometheus.ask("switchyard_simulated_seconds") == [50.0]);
+    eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [50.0]);
     prometheus.assert_shows_alarms(&dashboard_panels(&folder));
 }
 
@@ -251,7 +251,8 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
     let rejections = prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
     assert!(rejections[0] > 8.0, "{rejections:?}");
     let processors = panels.iter().find(|panel| panel["title"] == "Processors in use").unwrap();
-    let shares = prometheus.ask(&processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"));
+    let shares =
+        prometheus.query(&processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"));
     assert_eq!(shares.iter().map(|share| (100.0 * share).round()).collect::<Vec<_>>(), [86.0, 43.0]);
 }
 
@@ -268,7 +269,7 @@ fn a_live_run_prints_its_scrape_configuration() {
 
 #[test]
 fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
-    let folder = watched("live");
+    let folder = folder_with_scenario("live");
     let (_running, address) = serve(&folder, "watched.yaml --speed 0.001");
     let _silent = TcpStream::connect(&address).unwrap();
     std::thread::sleep(std::time::Duration::from_millis(300));
@@ -282,7 +283,7 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
 
 #[test]
 fn monitoring_does_not_change_a_run() {
-    let folder = watched("unchanged");
+    let folder = folder_with_scenario("unchanged");
     for (run, args) in (1..).zip(["watched.yaml", "convoy-fcfs", "crash-and-recovery"]) {
         let plain = folder.ok(&format!("run {args} --format json"));
         folder.ok(&format!(
@@ -321,7 +322,7 @@ fn busy_seconds_count_the_work_between_samples() {
 
 #[test]
 fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
-    let folder = watched("traces");
+    let folder = folder_with_scenario("traces");
     let traces: Value = serde_json::from_str(&folder.ok("run watched.yaml --format otlp --start 100")).unwrap();
     let spans = traces["resourceSpans"][0]["scopeSpans"][0]["spans"].as_array().unwrap();
     let by_id: BTreeMap<_, _> = spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
@@ -334,7 +335,10 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
         assert!(to <= 110_000_000_000, "{span}");
         let parent = span["parentSpanId"].as_str().map(|id| by_id[id]);
         let parent_names = BTreeMap::from([("attempt", "task web"), ("task web", "request")]);
-        assert_eq!(parent.and_then(|parent| parent["name"].as_str()), parent_names.get(span["name"].as_str().unwrap()).copied());
+        assert_eq!(
+            parent.and_then(|parent| parent["name"].as_str()),
+            parent_names.get(span["name"].as_str().unwrap()).copied()
+        );
         assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"] && nanos(parent, "startTimeUnixNano") <= from));
     }
     let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();

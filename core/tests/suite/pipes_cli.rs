@@ -9,7 +9,7 @@ const LOAD: &str =
     "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
 /// Runs a command whose standard output and standard error are closed pipes, and returns its exit code.
-/*>>run_with_closed_pipes*/ fn unread(folder: &Folder, args: &str) -> Option<i32> {
+fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
     let closed = || std::io::pipe().unwrap().1;
     let mut running = Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
     eventually(args, || running.0.try_wait().unwrap().is_some());
@@ -25,7 +25,8 @@ fn a_closed_pipe_changes_no_exit_code() {
     folder.write("stale.csv", "A,write,x,1,0,10\nB,read,x,2,20,30\n");
     folder.write("noted.csv", "arrival,length,colour\n0,1,red\n");
     for format in ["text", "json", "ndjson", "csv", "gantt-csv", "shiviz", "metrics", "openmetrics", "otlp"] {
-        let codes = ["met", "unmet"].map(|file| unread(&folder, &format!("run {file}.yaml --format {format}")));
+        let codes =
+            ["met", "unmet"].map(|file| run_with_closed_pipes(&folder, &format!("run {file}.yaml --format {format}")));
         assert_eq!(codes, [Some(0), Some(1)], "{format}");
     }
     for (args, code) in [
@@ -41,7 +42,7 @@ fn a_closed_pipe_changes_no_exit_code() {
         ("race noted.csv --policy queue=fcfs,sjf -o race.txt", 0),
         ("schema", 0),
     ] {
-        assert_eq!(unread(&folder, args), Some(code), "{args}");
+        assert_eq!(run_with_closed_pipes(&folder, args), Some(code), "{args}");
     }
     assert!(folder.read("race.txt").contains("sjf"));
 }
@@ -50,8 +51,11 @@ fn a_closed_pipe_changes_no_exit_code() {
 fn run_continues_after_a_closed_pipe_only_when_storing() {
     let folder = Folder::new("unread");
     folder.write("load.yaml", LOAD);
-    assert_eq!(unread(&folder, "run load.yaml --until 1000000h --format ndjson"), Some(0));
-    assert_eq!(unread(&folder, "run load.yaml --until 999500ms --format ndjson --store runs.db"), Some(0));
+    assert_eq!(run_with_closed_pipes(&folder, "run load.yaml --until 1000000h --format ndjson"), Some(0));
+    assert_eq!(
+        run_with_closed_pipes(&folder, "run load.yaml --until 999500ms --format ndjson --store runs.db"),
+        Some(0)
+    );
     folder.ok("run load.yaml --until 999500ms --store runs.db");
     let runs = folder.rows("runs.db", "SELECT DISTINCT state, reached_us, fingerprint FROM runs");
     assert!(runs.starts_with("finished,999500000,"), "{runs}");

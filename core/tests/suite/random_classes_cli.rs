@@ -64,7 +64,7 @@ struct Student {
 
 /// A row of the output.
 #[derive(Debug)]
-/*>>GradeRow*/ struct Mark {
+struct GradeRow {
     name: String,
     score: String,
     id: String,
@@ -88,7 +88,7 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
     }
 }
 
-fn check(students: &[Student], grade_rows: &[Mark], context: &str) {
+fn check(students: &[Student], grade_rows: &[GradeRow], context: &str) {
     assert!(grade_rows.len() >= students.len(), "a student has disappeared: {context}");
     // Later attempts that cannot be matched follow the students as rows of their own.
     for (index, grade_row) in grade_rows.iter().enumerate() {
@@ -197,15 +197,15 @@ fn borrow_files(files: &BTreeMap<String, Vec<u8>>) -> Vec<(&str, &[u8])> {
     files.iter().map(|(path, bytes)| (path.as_str(), bytes.as_slice())).collect()
 }
 
-fn parse_gradebook(csv: &str) -> Vec<Mark> {
+fn parse_gradebook(csv: &str) -> Vec<GradeRow> {
     let to_grade_row = |mut row: BTreeMap<String, String>| {
         let mut take = |column: &str| row.remove(column).unwrap_or_default();
-        Mark { name: take("Student"), score: take("queues"), id: take("ID") }
+        GradeRow { name: take("Student"), score: take("queues"), id: take("ID") }
     };
     csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).map(to_grade_row).collect()
 }
 
-fn parse_grade(row: &str) -> Mark {
+fn parse_grade(row: &str) -> GradeRow {
     let cells: Vec<_> = row.split('|').collect();
-    Mark { name: cells[0].to_owned(), score: cells[1].to_owned(), id: cells[2].to_owned() }
+    GradeRow { name: cells[0].to_owned(), score: cells[1].to_owned(), id: cells[2].to_owned() }
 }

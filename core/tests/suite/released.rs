@@ -48,7 +48,7 @@ fn json(path: &Path) -> Vec<Value> {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/*>>string_field*/ fn word(value: &Value, key: &str) -> String {
+fn string_field(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_else(|| panic!("{key} of {value}")).to_owned()
 }
 
@@ -57,10 +57,10 @@ fn links_open_where_they_did() {
     #[cfg(feature = "script")]
     switchyard::script::install();
     for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
-        let name = word(&link, "name");
-        let run = RunLink::decode(&word(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let name = string_field(&link, "name");
+        let run = RunLink::decode(&string_field(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));
         let decoded = &run.link;
-        assert_eq!(decoded.scenario.title, word(&link, "title"), "{name}");
+        assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
         let lanes = race::of_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
         if !lanes.is_empty() {
@@ -74,7 +74,7 @@ fn links_open_where_they_did() {
         }
         // A divergence from the shared run is reported, but does not prevent opening the link.
         let (session, _) = run.open().unwrap_or_else(|problem| panic!("{name}: {problem}"));
-        assert_eq!(session.now().to_string(), word(&link, "at"), "{name}");
+        assert_eq!(session.now().to_string(), string_field(&link, "at"), "{name}");
         assert_eq!(session.branches().len() as u64, link["branches"], "{name}");
     }
 }
@@ -160,7 +160,7 @@ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTree
         "none" => assert!(printed.is_empty() && !stderr.is_empty(), "{args:?}: {printed}"),
         "json" if command == "list" => list(&format!("list {}", args[1]), &parsed(), names),
         "json" => paths(command, &parsed(), names),
-        "schema" => places("schema", &parsed(), &parsed(), &mut Vec::new(), names),
+        "schema" => schema_paths("schema", &parsed(), &parsed(), &mut Vec::new(), names),
         "csv" => {
             let header = printed.lines().next().expect("a table has a head");
             names.extend(header.split(',').map(|column| format!("{command} {}: {column}", args[args.len() - 1])));
@@ -209,11 +209,11 @@ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
 }
 
 /// The type of an event: its kind, the kind of site where it happened, and the consensus protocol's reason, if any.
-/*>>EventType*/ type Sort = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
+type EventType = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
 
 /// A sink that collects the field names of the first `SAMPLES` events of each type.
 struct Samples {
-    seen: Vec<(Sort, u32)>,
+    seen: Vec<(EventType, u32)>,
     names: BTreeSet<String>,
 }
 
@@ -260,7 +260,7 @@ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
 /// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys and the parameters' allowed values.
 fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
-        let path = format!("{path} {}", word(entry, "key"));
+        let path = format!("{path} {}", string_field(entry, "key"));
         if let Some(choices) = entry["values"].as_str().and_then(|values| values.strip_prefix("one of ")) {
             names.extend(choices.split(", ").map(|choice| format!("{path} {choice}")));
         }
@@ -270,33 +270,39 @@ fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
 }
 
 /// Adds every scenario field path defined by the subschema `part`, and every enumerated value allowed there, to `names`.
-/*>>schema_paths*/ fn places(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
+fn schema_paths(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
     let name = part["$ref"].as_str().and_then(|reference| reference.rsplit('/').next());
     if let Some(name) = name.filter(|name| !ancestors.iter().any(|existing| existing == name)) {
         ancestors.push(name.to_owned());
-        places(path, &schema["$defs"][name], schema, ancestors, names);
+        schema_paths(path, &schema["$defs"][name], schema, ancestors, names);
         ancestors.pop();
     }
     for (key, inner) in part["properties"].as_object().into_iter().flatten() {
         let path = format!("{path}.{key}");
-        places(&path, inner, schema, ancestors, names);
+        schema_paths(&path, inner, schema, ancestors, names);
         names.insert(path);
     }
-    places_of_parts(path, part, schema, ancestors, names);
+    nested_schema_paths(path, part, schema, ancestors, names);
     let choices = part["enum"].as_array().into_iter().flatten().chain(part.get("const"));
     names.extend(choices.map(|choice| format!("{path}={choice}")));
 }
 
-/*>>nested_schema_paths*/ fn places_of_parts(path: &str, part: &Value, schema: &Value, ancestors: &mut Vec<String>, names: &mut BTreeSet<String>) {
+fn nested_schema_paths(
+    path: &str,
+    part: &Value,
+    schema: &Value,
+    ancestors: &mut Vec<String>,
+    names: &mut BTreeSet<String>,
+) {
     if part["additionalProperties"].is_object() {
-        places(&format!("{path}.*"), &part["additionalProperties"], schema, ancestors, names);
+        schema_paths(&format!("{path}.*"), &part["additionalProperties"], schema, ancestors, names);
     }
     if part["items"].is_object() {
-        places(&format!("{path}[]"), &part["items"], schema, ancestors, names);
+        schema_paths(&format!("{path}[]"), &part["items"], schema, ancestors, names);
     }
     for combinator in ["oneOf", "anyOf", "allOf"] {
         for inner in part[combinator].as_array().into_iter().flatten() {
-            places(path, inner, schema, ancestors, names);
+            schema_paths(path, inner, schema, ancestors, names);
         }
     }
 }

@@ -22,11 +22,11 @@ fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
 }
 
 /// Runs `scenario` to its end and returns the values of the named metrics.
-/*>>final_metrics*/ fn figures<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64; N] {
+fn final_metrics<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64; N] {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     let view = world.view();
-    names.map(|name| switchyard::expect::figure(&view, name).unwrap_or_else(|| panic!("no {name}")))
+    names.map(|name| switchyard::expect::metric_value(&view, name).unwrap_or_else(|| panic!("no {name}")))
 }
 
 fn trace(scenario: &Scenario) -> Trace {

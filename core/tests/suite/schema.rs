@@ -25,13 +25,17 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
             "enum" => items(constraint).contains(value),
             "anyOf" => items(constraint).iter().any(|schema| validate(schema).is_ok()),
             "oneOf" => items(constraint).iter().filter(|schema| validate(schema).is_ok()).count() == 1,
-            "type" => {
-                constraint.as_array().map_or_else(|| is_a(value, constraint), |kinds| kinds.iter().any(|kind| is_a(value, kind)))
-            }
+            "type" => constraint
+                .as_array()
+                .map_or_else(|| has_type(value, constraint), |kinds| kinds.iter().any(|kind| has_type(value, kind))),
             "minimum" => value.as_f64().is_none_or(|value| value >= constraint.as_f64().expect("a number")),
             "maximum" => value.as_f64().is_none_or(|value| value <= constraint.as_f64().expect("a number")),
-            "minItems" => value.as_array().is_none_or(|list| list.len() as u64 >= constraint.as_u64().expect("a number")),
-            "maxItems" => value.as_array().is_none_or(|list| list.len() as u64 <= constraint.as_u64().expect("a number")),
+            "minItems" => {
+                value.as_array().is_none_or(|list| list.len() as u64 >= constraint.as_u64().expect("a number"))
+            }
+            "maxItems" => {
+                value.as_array().is_none_or(|list| list.len() as u64 <= constraint.as_u64().expect("a number"))
+            }
             "required" => value
                 .as_object()
                 .is_none_or(|map| items(constraint).iter().all(|key| map.contains_key(key.as_str().expect("a key")))),
@@ -52,8 +56,9 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
                 true
             }
             "additionalProperties" => {
-                let is_declared = |key: &str| rules.get("properties").is_some_and(|properties| properties.get(key).is_some());
-for (key, inner) in value.as_object().into_iter().flatten().filter(|(key, _)| !is_declared(key)) {
+                let is_declared =
+                    |key: &str| rules.get("properties").is_some_and(|properties| properties.get(key).is_some());
+                for (key, inner) in value.as_object().into_iter().flatten().filter(|(key, _)| !is_declared(key)) {
                     match constraint {
                         Value::Bool(false) => return Err(format!("{path}: {key} is not known")),
                         schema => check(root, schema, inner, &format!("{path}/{key}"))?,
@@ -74,7 +79,7 @@ fn items(array: &Value) -> &Vec<Value> {
     array.as_array().expect("a list")
 }
 
-/*>>has_type*/ fn is_a(value: &Value, kind: &Value) -> bool {
+fn has_type(value: &Value, kind: &Value) -> bool {
     match kind.as_str().expect("a kind") {
         "object" => value.is_object(),
         "array" => value.is_array(),

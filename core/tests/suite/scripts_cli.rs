@@ -13,7 +13,7 @@ use switchyard::script::{Role, Script};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/*>>THREE_TASKS*/ const THREE: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
+const THREE_TASKS: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
 const SJF: &str = "fn key(task, now) { task.work }";
 const LJF: &str = "fn key(task, now) { -task.work }";
 
@@ -22,7 +22,10 @@ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
-    files.iter().chain(&[("three.yaml", THREE)]).for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+    files
+        .iter()
+        .chain(&[("three.yaml", THREE_TASKS)])
+        .for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
     folder
 }
 
@@ -118,7 +121,8 @@ fn a_list_as_a_key_breaks_ties_and_a_task_has_its_tenant_period_and_key() {
 #[test]
 fn unused_script_item_gets_a_note_with_the_likely_function() {
     let never_called = |name: &str| format!("the function {name:?} in line 2 is never called");
-    let suggestion = |name: &str, suggestion: &str| format!("{}; the simulation calls {suggestion}", never_called(name));
+    let suggestion =
+        |name: &str, suggestion: &str| format!("{}; the simulation calls {suggestion}", never_called(name));
     for (line, expected) in [
         ("fn preemtive() { true }", suggestion("preemtive", "fn preemptive()")),
         ("fn is_preemptive() { true }", suggestion("is_preemptive", "fn preemptive()")),
@@ -132,12 +136,12 @@ fn unused_script_item_gets_a_note_with_the_likely_function() {
         ("const quantum = 2; const spare = 1; fn quantum(task) { quantum }", String::new()),
         ("fn a(x) { x } fn b() { 1 } fn quantum(task) { loop { break [b()].map(a).map(|x| x)[0]; } }", String::new()),
     ] {
-        let notes = scripted(THREE, Role::Queue, &format!("{SJF}\n{line}")).notes();
+        let notes = scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\n{line}")).notes();
         assert!(notes.iter().all(|note| note.path == "policies.queue"));
         assert_eq!(notes.into_iter().map(|note| note.reason).collect::<String>(), expected);
     }
     let both = format!("{SJF} fn pick(task, nodes) {{ nodes[0] }}");
-    assert_eq!(scripted(THREE, Role::Queue, &both).scripted(Role::Balance, Script::new(&both)).notes(), []);
+    assert_eq!(scripted(THREE_TASKS, Role::Queue, &both).scripted(Role::Balance, Script::new(&both)).notes(), []);
 }
 
 #[test]
@@ -148,7 +152,7 @@ fn only_the_operator_for_exclusive_or_gets_a_note() {
         ("let x = 2; x ^= 3; x", 1),
         (r#"print("2 ^ 3"); /* 2 ^ 3 */ pow(2, 3)"#, 0),
     ] {
-        let notes = scripted(THREE, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}")).notes();
+        let notes = scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}")).notes();
         assert_eq!(
             notes.iter().filter(|note| note.reason.contains("not a power: line 2")).count(),
             note_count,
@@ -244,7 +248,8 @@ fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
     let (manifest, _) = switchyard(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
     let objects: Value = switchyard::scenario::from_text(&manifest).unwrap();
     let data = &objects["items"][0]["data"];
-    let remote_folder = self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
+    let remote_folder =
+        self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
     fs::copy(folder.join("plan.db"), remote_folder.join("plan.db")).unwrap();
     assert!(switchyard(&remote_folder, "sweep plan.yaml").1.starts_with("ran 0 trials"));
 }

@@ -49,11 +49,11 @@ struct Served {
 }
 
 impl Served {
-    /*>>start*/ fn of(folder: &Path, args: &[&str]) -> Self {
-        Self::by(command(PROGRAM, folder, &[&["--site", "site"], args].concat()))
+    fn start(folder: &Path, args: &[&str]) -> Self {
+        Self::from_command(command(PROGRAM, folder, &[&["--site", "site"], args].concat()))
     }
 
-    /*>>from_command*/ fn by(mut command: Command) -> Self {
+    fn from_command(mut command: Command) -> Self {
         let child = command.args(["--port", "0"]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         let mut served = Self { child, host: String::new(), page: String::new() };
         let line = served.first_line();
@@ -68,7 +68,7 @@ impl Served {
     }
 
     /// Sends `request` with the given `Host` header, and returns the response's status, headers and body.
-    /*>>request*/ fn ask(&self, request: &str, host: &str) -> (u16, String, String) {
+    fn request(&self, request: &str, host: &str) -> (u16, String, String) {
         let mut stream = TcpStream::connect(&self.host).unwrap();
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
         stream
@@ -82,7 +82,7 @@ impl Served {
 
     /// Returns the body served at `path`, or `None` for a 404.
     fn get(&self, path: &str) -> Option<String> {
-        let (status, _, body) = self.ask(&format!("GET {path}"), &self.host);
+        let (status, _, body) = self.request(&format!("GET {path}"), &self.host);
         assert!([200, 404].contains(&status), "{path}: {status}");
         (status == 200).then_some(body)
     }
@@ -97,18 +97,18 @@ impl Drop for Served {
 
 #[test]
 fn the_site_is_served_as_a_static_host_does_it() {
-    let served = Served::of(&folder("site", &["site/a b.wasm"]), &[]);
+    let served = Served::start(&folder("site", &["site/a b.wasm"]), &[]);
     let _idle: Vec<_> = (0..40).map(|_| TcpStream::connect(&served.host).unwrap()).collect();
     assert_eq!(served.get("/play/?exercise=x").unwrap(), "site/play/index.html");
-    let (status, head, body) = served.ask("HEAD /a%20b.wasm", "localhost:9");
+    let (status, head, body) = served.request("HEAD /a%20b.wasm", "localhost:9");
     assert_eq!(status, 200);
     assert_eq!(&*body, "");
     assert!(head.contains("application/wasm"));
     assert!(head.contains("Content-Length: 13"));
     assert!(head.contains("Origin: *"));
-    assert!(served.ask("GET //play?x", "localhost").1.contains("Location: /play/?x"));
+    assert!(served.request("GET //play?x", "localhost").1.contains("Location: /play/?x"));
     assert!(served.get("/sw.js").unwrap().contains("unregister"));
-    assert_eq!(served.ask("PUT /play/", "localhost").0, 405);
+    assert_eq!(served.request("PUT /play/", "localhost").0, 405);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn nothing_else_of_the_disk_is_served() {
     for (name, to) in [("out", "../secret"), ("up", ".."), ("plain.gz", "../secret")] {
         symlink(to, folder.join("site").join(name)).unwrap();
     }
-    let served = Served::of(&folder, &["mine.yaml"]);
+    let served = Served::start(&folder, &["mine.yaml"]);
     let absolute = format!("/{}/secret", folder.display());
     let paths =
         ["/../secret", "/%2e%2e%2fsecret", "/..\\secret", "/out", "/up/secret", "/secret", "/open/1", &absolute];
@@ -127,10 +127,10 @@ fn nothing_else_of_the_disk_is_served() {
 
 #[test]
 fn a_foreign_page_can_read_no_file_that_is_opened() {
-    let served = Served::of(&folder("foreign", &["mine.yaml"]), &["mine.yaml"]);
+    let served = Served::start(&folder("foreign", &["mine.yaml"]), &["mine.yaml"]);
     for request in ["GET /open/0", "GET /open.json"] {
-        assert_eq!(served.ask(request, "example.org").0, 403);
-        let (status, head, _) = served.ask(request, &served.host);
+        assert_eq!(served.request(request, "example.org").0, 403);
+        let (status, head, _) = served.request(request, &served.host);
         assert!(status == 200, "{head}");
         assert!(!head.contains("Access-Control"), "{head}");
     }
@@ -147,21 +147,21 @@ fn a_name_or_a_link_is_opened_by_its_address() {
         ("https://example.org/x/lab/?view=messages#lock", "lab/?view=messages#lock"),
     ];
     for (source, page) in cases {
-        assert_eq!(Served::of(&folder, &[source]).page, page);
+        assert_eq!(Served::start(&folder, &[source]).page, page);
     }
 }
 
 #[test]
 fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
     let folder = folder("files", &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"]);
-    let served = Served::of(&folder, &["a.db"]);
+    let served = Served::start(&folder, &["a.db"]);
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
     let bodies = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
     assert_eq!(bodies, [r#"["a.db","a.db-wal"]"#, "a.db", "a.db-wal"]);
 
     let latest = folder.join("store/latest");
     symlink("echo/1", &latest).unwrap();
-    let served = Served::of(&folder, &["store/latest"]);
+    let served = Served::start(&folder, &["store/latest"]);
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/1/recording.json");
     fs::remove_file(&latest).and_then(|()| symlink("echo/2", &latest)).unwrap();
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/2/recording.json");
@@ -174,7 +174,7 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
     let logs = ["store/kafka/1/node-logs/n10.log", "store/kafka/1/node-logs/n2.log", "store/echo/4/node-logs/n0.log"];
     let folder = folder("store", &[&recordings.each_ref().map(String::as_str)[..], &logs].concat());
     symlink("g-set/3", folder.join("store/latest")).unwrap();
-    let served = Served::of(&folder, &["store"]);
+    let served = Served::start(&folder, &["store"]);
     let verdicts = [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
     for (run, (valid, strict)) in runs.iter().zip(verdicts) {
         let edn = |holds| if holds == Holds::Unknown { Edn::keyword("unknown") } else { (holds == Holds::Yes).into() };
@@ -202,7 +202,8 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
 
 #[test]
 fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
-    let run = ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|name| format!("store/echo/1/{name}"));
+    let run =
+        ["recording.json", "messages.svg", "node-logs/n0.html", "notes"].map(|name| format!("store/echo/1/{name}"));
     let others = ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
     let folder = folder("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
     let links = [
@@ -215,13 +216,13 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
     for (name, to) in links {
         symlink(folder.join(to), folder.join("store").join(name)).unwrap();
     }
-    let served = Served::of(&folder, &["store"]);
+    let served = Served::start(&folder, &["store"]);
     let paths =
         ["1/notes", "1/jepsen.log", "1/node-logs/n1.log", "2/node-logs/secret", "3/open/0", "notes", "1/../notes"];
     assert_eq!(paths.map(|path| served.get(&format!("/store/echo/{path}"))), [const { None }; 7]);
     assert_eq!(served.get("/store/kafka/1/open/0"), None);
     for (file, media_type) in [("messages.svg", "image/svg+xml"), ("node-logs/n0.html", "text/plain")] {
-        let (_, head, body) = served.ask(&format!("GET /store/echo/1/{file}"), &served.host);
+        let (_, head, body) = served.request(&format!("GET /store/echo/1/{file}"), &served.host);
         assert_eq!(body, format!("store/echo/1/{file}"));
         assert!(head.contains(media_type), "{head}");
         assert!(head.contains("sandbox"), "{head}");
@@ -237,18 +238,21 @@ fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
     }
     symlink("../env/bin/switchyard", folder.join("alone/linked")).unwrap();
     let call = |program: &str| command(folder.join(program), &folder.join("alone"), &[]);
-    assert_eq!(Served::by(call("switchyard")).get("/play/").unwrap(), "site/play/index.html");
-    assert_eq!(Served::by(call("alone/linked")).get("/play/").unwrap(), "env/share/switchyard/site/play/index.html");
+    assert_eq!(Served::from_command(call("switchyard")).get("/play/").unwrap(), "site/play/index.html");
+    assert_eq!(
+        Served::from_command(call("alone/linked")).get("/play/").unwrap(),
+        "env/share/switchyard/site/play/index.html"
+    );
     assert!(refusal(call("alone/switchyard")).contains("`cargo xtask build` writes it"));
     let mut with_site_variable = call("alone/switchyard");
     with_site_variable.env("SWITCHYARD_SITE_DIR", "../site");
-    assert_eq!(Served::by(with_site_variable).get("/play/").unwrap(), "site/play/index.html");
+    assert_eq!(Served::from_command(with_site_variable).get("/play/").unwrap(), "site/play/index.html");
 }
 
 #[test]
 fn serve_errors_name_their_cause() {
     let folder = folder("refused", &["empty/notes"]);
-    let served = Served::of(&folder, &[]);
+    let served = Served::start(&folder, &[]);
     let cases: [(&[&str], &str); 4] = [
         (&["--site", "empty"], "empty is not the site"),
         (&["--site", "site", "empty"], "empty is neither a file nor a store"),

@@ -6,7 +6,7 @@
 use super::store_cli::Folder;
 use std::process::Command;
 
-/*>>AWKWARD_NAMES_SCENARIO*/ const NAMED: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
+const AWKWARD_NAMES_SCENARIO: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
   nodes: [{name: constructor}, {name: __proto__}, {name: "a\ufeffb"}, {name: 'c {"d":1}'}],
   workload: [{class: two words, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 50ms}}]}"#;
 
@@ -33,7 +33,7 @@ fn shiviz_finds_every_event_with_its_host_and_clock() {
         return;
     }
     let folder = Folder::new("shiviz");
-    folder.write("named.yaml", NAMED);
+    folder.write("named.yaml", AWKWARD_NAMES_SCENARIO);
     folder.ok("run named.yaml --format shiviz -o run.log");
     let read = Command::new("node").args(["-e", READER]).current_dir(&folder.0).output().unwrap();
     let events = folder.ok("run named.yaml --format ndjson").lines().count();

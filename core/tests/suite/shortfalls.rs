@@ -8,7 +8,8 @@ use switchyard::race::{FIGURES, Measure, Race, Setting, Sweep, Table, Work, fron
 use switchyard::scenario::Scenario;
 
 /// A scenario with two long tasks and a short one. The task of a lost worker never completes.
-/*>>THREE_TASKS*/ const THREE: &str = "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
+const THREE_TASKS: &str =
+    "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
 const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
   workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
 
@@ -41,7 +42,8 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
         ([990.0, 0.0, 0.0], [800.0, 0.0, 0.0], true),
         ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
     ] {
-        let runs = [candidate, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
+        let runs =
+            [candidate, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
         assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
 }
@@ -68,7 +70,7 @@ fn deadlocked_lane_wins_nothing_and_every_format_reports_its_undone_work() {
 fn one_task_that_never_ends_is_enough_with_or_without_an_end_of_the_run() {
     for fault in ["crash", "pause"] {
         for until in [None, Some("60s")] {
-            let scenario = Scenario::parse_with(THREE, until.map(|until| ("until", until)).as_slice()).unwrap();
+            let scenario = Scenario::parse_with(THREE_TASKS, until.map(|until| ("until", until)).as_slice()).unwrap();
             let table = race(&scenario, &["as-is", &format!("script=[{{at: 2s, {fault}: w3}}]")]);
             assert_eq!(undone(&table), [None, Some(1.0)], "{fault} until {until:?}");
             assert_eq!(best(&table, "turnaround_mean"), [true, false], "{fault} until {until:?}");
@@ -128,7 +130,7 @@ fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
 #[test]
 fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
     let has_labels = |overrides: &[(&str, &str)]| {
-        let scenario = Scenario::parse_with(THREE, overrides).unwrap();
+        let scenario = Scenario::parse_with(THREE_TASKS, overrides).unwrap();
         let text = export::race::text(&scenario, &race(&scenario, &["queue=fcfs", "queue=sjf"]));
         ["\nutilisation ", "\nCPU requested "].map(|name| text.contains(name))
     };

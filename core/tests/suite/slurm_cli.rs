@@ -31,8 +31,10 @@ fn cluster(name: &str) -> Folder {
 fn step(folder: &Folder, code: i32, expected: &[&str]) {
     let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
     command.env("HOME", &folder.0).env("PATH", format!("{}:{}", folder.0.display(), std::env::var("PATH").unwrap()));
-    let output =
-        command.envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|variable| (variable, "1"))).output().unwrap();
+    let output = command
+        .envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|variable| (variable, "1")))
+        .output()
+        .unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.code() == Some(code), "{error}");
     assert!(expected.iter().all(|fragment| error.contains(fragment)), "{error}");

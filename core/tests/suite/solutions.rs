@@ -38,7 +38,8 @@ fn assignment(key: &str) -> Assignment {
 fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     let grade = exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
-    let held = (0..exercise.never.len()).map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
+    let held =
+        (0..exercise.never.len()).map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
     reached.chain(held).chain(grade.end).collect()
 }
 
@@ -54,8 +55,8 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
         let mut exercise = assignment.exercise().clone();
-        let [right_goals, wrong_goals] =
-            [&correct, &incorrect].map(|solutions| solutions.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>());
+        let [right_goals, wrong_goals] = [&correct, &incorrect]
+            .map(|solutions| solutions.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>());
         let fails = |(index, goals): (usize, &Vec<bool>)| {
             goals.contains(&false).then(|| format!("{key}: right {index} has {goals:?}"))
         };
@@ -64,7 +65,9 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
         problems.extend(solving.map(|(index, _)| format!("{key}: wrong {index} solves it")));
         let met = (1..=wrong_goals[0].len()).filter(|goal| wrong_goals.iter().all(|goals| goals[goal - 1]));
         problems.extend(
-            Some(met.collect::<Vec<_>>()).filter(|met| *met != always_met).map(|met| format!("{key}: none misses {met:?}")),
+            Some(met.collect::<Vec<_>>())
+                .filter(|met| *met != always_met)
+                .map(|met| format!("{key}: none misses {met:?}")),
         );
         for seed in assignment.file().student_seeds.iter().take(cases(1, usize::MAX)) {
             exercise.scenario.seed = *seed;
@@ -131,7 +134,10 @@ fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothi
         let correct_count = correct.len();
         let incorrect_count = incorrect.len();
         let problem_count = problems.len() - before;
-        println!("{key:18} {correct_count} right, {incorrect_count} wrong, {} gradings each: {problem_count} faults", rounds + 1);
+        println!(
+            "{key:18} {correct_count} right, {incorrect_count} wrong, {} gradings each: {problem_count} faults",
+            rounds + 1
+        );
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -78,8 +78,9 @@ impl Folder {
         let db = self.db(file);
         let mut query = db.prepare(query).unwrap();
         let columns = 0..query.column_count();
-        let line =
-            |row: &rusqlite::Row| Ok(columns.clone().map(|column| cell(row.get_unwrap(column))).collect::<Vec<_>>().join(","));
+        let line = |row: &rusqlite::Row| {
+            Ok(columns.clone().map(|column| cell(row.get_unwrap(column))).collect::<Vec<_>>().join(","))
+        };
         query.query_map([], line).unwrap().map(Result::unwrap).collect::<Vec<_>>().join("\n")
     }
 
@@ -233,7 +234,9 @@ fn foreign_or_newer_database_is_rejected_and_left_unchanged() {
     folder.db("other.db").execute_batch("CREATE TABLE notes (text)").unwrap();
     folder.ok("run convoy-fcfs --store newer.db");
     folder.db("newer.db").execute_batch("PRAGMA user_version = 1000").unwrap();
-    for (file, expected) in [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")] {
+    for (file, expected) in
+        [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")]
+    {
         let before = fs::read(folder.0.join(file)).unwrap();
         folder.fails(&format!("show {file}"), expected);
         folder.fails(&format!("run convoy-fcfs --store {file}"), expected);

@@ -10,7 +10,7 @@ const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610
   workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
 const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
 
-/*>>folder_with_plan*/ fn planned(name: &str, plan: &str) -> Folder {
+fn folder_with_plan(name: &str, plan: &str) -> Folder {
     let folder = Folder::new(name);
     folder.write("queue.yaml", QUEUE);
     replan(&folder, plan);
@@ -52,7 +52,7 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
 
 #[test]
 fn a_corrected_title_and_summary_keep_the_trials() {
-    let folder = planned("corrected", &format!("{POLICIES}, seeds: 3"));
+    let folder = folder_with_plan("corrected", &format!("{POLICIES}, seeds: 3"));
     folder.ok("sweep plan.yaml");
     folder.write("queue.yaml", &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""));
     replan(&folder, &format!("{POLICIES}, seeds: 4"));
@@ -66,7 +66,8 @@ fn a_corrected_title_and_summary_keep_the_trials() {
 
 #[test]
 fn a_trial_is_the_run_with_that_setting_and_seed() {
-    let folder = planned("trial", "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8");
+    let folder =
+        folder_with_plan("trial", "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8");
     let table = folder.ok("sweep plan.yaml --format trials-csv");
     // The seeds have wrapped around.
     let run = result(&folder, "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2");
@@ -83,7 +84,7 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
 
 #[test]
 fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_the_noise() {
-    let folder = planned("winner", &format!("{POLICIES}, seeds: 12"));
+    let folder = folder_with_plan("winner", &format!("{POLICIES}, seeds: 12"));
     let comparison = &result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
     let end = |row: usize, end: usize| comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap();
     assert!(end(0, 0) < end(1, 1), "{comparison}");
@@ -102,7 +103,7 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
 
 #[test]
 fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
-    let folder = planned("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
+    let folder = folder_with_plan("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
     let single_threaded = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
     assert!((21..100).contains(&single_threaded["seeds"].as_u64().unwrap()), "{single_threaded}");
     for row in single_threaded["comparisons"][0]["rows"].as_array().unwrap() {
@@ -117,7 +118,7 @@ fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
 
 #[test]
 fn killed_sweep_resumes() {
-    let folder = planned("resumed", &format!("{POLICIES}, seeds: 100000"));
+    let folder = folder_with_plan("resumed", &format!("{POLICIES}, seeds: 100000"));
     let running = folder.start("sweep plan.yaml --threads 1");
     folder.await_rows("plan.db", "trial_rows");
     drop(running);
@@ -131,7 +132,7 @@ fn killed_sweep_resumes() {
 
 #[test]
 fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
-    let folder = planned("merged", &format!("{POLICIES}, seeds: 6"));
+    let folder = folder_with_plan("merged", &format!("{POLICIES}, seeds: 6"));
     for part in ["1/2", "1/3", "2/2"] {
         folder.ok(&format!("sweep plan.yaml --part {part}"));
     }
@@ -147,14 +148,14 @@ fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
 
 #[test]
 fn unmet_expectation_fails_a_sweep_unless_expectations_are_ignored() {
-    let folder = planned("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
+    let folder = folder_with_plan("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
     folder.fails("sweep plan.yaml", "unmet in 2 trials");
     assert!(folder.ok("sweep plan.yaml --no-claims").contains("are unmet in 2 trials"));
 }
 
 #[test]
 fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
-    let folder = planned("aliases", "seeds: 2, figures: [missed]");
+    let folder = folder_with_plan("aliases", "seeds: 2, figures: [missed]");
     let released = result(&folder, "sweep plan.yaml");
     replan(&folder, "seeds: 2, metrics: [missed_deadlines]");
     assert_eq!(result(&folder, "sweep plan.yaml")["comparisons"], released["comparisons"]);
@@ -164,7 +165,7 @@ fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
 
 #[test]
 fn invalid_plan_is_rejected_with_its_location() {
-    let folder = planned("refused", "");
+    let folder = folder_with_plan("refused", "");
     let eleven = "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]";
     for (plan, expected) in [
         ("seeds: 0", "seeds: expected 1 to"),
@@ -186,7 +187,7 @@ fn invalid_plan_is_rejected_with_its_location() {
 
 #[test]
 fn the_pods_of_the_job_yield_the_local_result() {
-    let folder = planned(
+    let folder = folder_with_plan(
         "job",
         "vary: {queue: [sjf, {round_robin: {quantum: 1s}}], nodes.0.count: [2, 1]}, set: {until: 9s}, seeds: 3",
     );
@@ -212,7 +213,7 @@ fn the_pods_of_the_job_yield_the_local_result() {
 
 #[test]
 fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
-    let folder = planned("extended", "");
+    let folder = folder_with_plan("extended", "");
     let objects = [(100, 2), (10_000_000, 2), (10_000_000, 100_000)].map(|(seeds, parts)| {
         replan(&folder, &format!("seeds: {seeds}"));
         let list = folder.ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
@@ -230,7 +231,7 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
 #[cfg(unix)]
 #[test]
 fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
-    let folder = planned("it's an array", &format!("{POLICIES}, seeds: 8"));
+    let folder = folder_with_plan("it's an array", &format!("{POLICIES}, seeds: 8"));
     folder.ok("sweep plan.yaml --part 3/4 --store plan.db");
     let (_, _, stderr) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
     let script = std::path::Path::new(stderr.trim().strip_prefix("wrote ").unwrap());
@@ -268,7 +269,8 @@ fn help_examples_run_and_commands_have_completions_and_man_pages() {
 /// The short queue rejects a request with some seeds, which makes the maximum latency infinite. With the other seeds it is as fast as the long queue.
 #[test]
 fn a_setting_with_an_infinite_value_loses() {
-    let folder = planned("infinite", "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]");
+    let folder =
+        folder_with_plan("infinite", "vary: {queue_limit: [9, 1000]}, seeds: 12, metrics: [requests.latency.max]");
     folder.write(
         "queue.yaml",
         "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 60}}, limit: 300,

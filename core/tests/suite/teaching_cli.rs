@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const TABLE: &str =
     "Job,Arrival,Burst,Priority,Deadline\nP1,0,8,3,20\nP2,1,4,1,9\nP3,2,9,4,30\nP4,4,5,2,14\nP5,7,2,5,25\n";
 
-/*>>run_ok*/ fn good(args: &str, stdin: &str) -> String {
+fn run_ok(args: &str, stdin: &str) -> String {
     let (code, output, stderr) = call(args, stdin);
     assert_eq!(code, 0, "{args}: {stderr}");
     output
@@ -31,7 +31,9 @@ fn compare(sheet: &Value, answer: &Value, solved: &Value) {
             assert_close(&answer["per_job"][job][sheet_key], &solved["per_job"][job][solver_key]);
         }
     }
-    metric_keys.iter().for_each(|(sheet_key, solver_key)| assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key]));
+    metric_keys
+        .iter()
+        .for_each(|(sheet_key, solver_key)| assert_close(&answer["mean"][sheet_key], &solved["avg"][solver_key]));
     let bars = |chart: &Value| {
         list(chart).iter().map(|bar| (bar[0].as_f64(), bar[1].as_f64(), bar[2].clone())).collect::<Vec<_>>()
     };
@@ -45,8 +47,9 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         ("--policy rr,priority --preempted-first --larger-first", "preempted first", -1),
     ] {
         let sheets: Value =
-            serde_json::from_str(&good(&format!("homework - --quantum 2 --json {flags}"), TABLE)).unwrap();
-        let distinct = |key_fn: &dyn Fn(&Value) -> String| list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len();
+            serde_json::from_str(&run_ok(&format!("homework - --quantum 2 --json {flags}"), TABLE)).unwrap();
+        let distinct =
+            |key_fn: &dyn Fn(&Value) -> String| list(&sheets).iter().map(key_fn).collect::<BTreeSet<_>>().len();
         assert_eq!(list(&sheets).len(), 30);
         assert_eq!(distinct(&|sheet| sheet["jobs"].to_string()), 30);
         for policy in 0..list(&sheets[0]["answers"]).len() {
@@ -70,7 +73,7 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
             json!({"policy": policy, "params": params, "tie_break": tie_break, "jobs": jobs})
         };
         let cases = json!({"kind": "cpu_sched/cases", "cases": sheet_answers.iter().map(case).collect::<Value>()});
-        let solved: Value = serde_json::from_str(&good("solve -", &cases.to_string())).unwrap();
+        let solved: Value = serde_json::from_str(&run_ok("solve -", &cases.to_string())).unwrap();
         sheet_answers.iter().enumerate().for_each(|(index, (sheet, answer))| compare(sheet, answer, &solved[index]));
     }
 }
@@ -78,7 +81,7 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
 #[test]
 fn sheets_and_answers_are_on_separate_pages() {
     let pages = |flags: &str| {
-        let html = good(&format!("homework - --sheets 2{flags}"), TABLE);
+        let html = run_ok(&format!("homework - --sheets 2{flags}"), TABLE);
         html.split("<article").skip(1).map(|page| page.contains("Answers: ")).collect::<Vec<_>>()
     };
     assert_eq!(pages(""), [false, false, true, true]);
@@ -107,8 +110,8 @@ fn roster_header_gets_no_sheet_and_does_not_shift_the_others() {
 fn the_class_is_a_table_or_a_gradebook() {
     let code = include_str!("../../../tests/released/1/codes.txt").lines().nth(4).unwrap();
     let text = format!("A\u{e9}\t{code}\nB\t{}\n", &code[..40]);
-    assert_eq!(good("class --format gradebook", &text), "Student,log,Solved\nA\u{e9},1,1\nB,,\n");
-    let table = good("class", &text);
+    assert_eq!(run_ok("class --format gradebook", &text), "Student,log,Solved\nA\u{e9},1,1\nB,,\n");
+    let table = run_ok("class", &text);
     assert!(table.contains("code cut or changed"), "{table}");
     assert!(table.contains("Valid codes: 1 of 2."), "{table}");
     assert_eq!(call("class", "A\n").0, 1);

@@ -20,7 +20,8 @@ static PATH: LazyLock<String> = LazyLock::new(|| {
     let python_query = Command::new("python3")
         .args(["-c", "import os, sys; print(os.path.dirname(sys.executable), end=':')"])
         .output();
-    String::from_utf8(python_query.map(|output| output.stdout).unwrap_or_default()).unwrap() + &*env::var("PATH").unwrap()
+    String::from_utf8(python_query.map(|output| output.stdout).unwrap_or_default()).unwrap()
+        + &*env::var("PATH").unwrap()
 });
 
 /// The working folder of a test.

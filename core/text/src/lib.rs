@@ -34,8 +34,13 @@ impl Text {
     }
 
     /// Returns the text in `language`.
-    /*>>get*/ pub fn of(&self, language: Language) -> &str {
+    pub fn get(&self, language: Language) -> &str {
         language.pick(&self.en, &self.zh)
+    }
+
+    /// The older name of [`Self::get`].
+    pub fn of(&self, language: Language) -> &str {
+        self.get(language)
     }
 }
 
@@ -73,8 +78,13 @@ impl Language {
     }
 
     /// Returns the language for a tag such as `zh-Hans-CN`. Unsupported languages fall back to English.
-    /*>>from_tag*/ pub fn of_tag(tag: &str) -> Self {
+    pub fn from_tag(tag: &str) -> Self {
         if tag.starts_with("zh") { Self::Zh } else { Self::En }
+    }
+
+    /// The older name of [`Self::from_tag`].
+    pub fn of_tag(tag: &str) -> Self {
+        Self::from_tag(tag)
     }
 
     /// Returns the other supported language.
@@ -124,7 +134,9 @@ impl Language {
 pub fn fill_template(template: &str, values: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = template;
-    while let Some((before, (placeholder, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
+    while let Some((before, (placeholder, after))) =
+        rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?)))
+    {
         let mut parts = placeholder.split('|');
         let value =
             parts.next().and_then(|index| values.get(index.parse::<usize>().ok()?)).copied().unwrap_or_default();

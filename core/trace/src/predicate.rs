@@ -92,7 +92,7 @@ pub(crate) enum Quantity {
     Queue,
     Count(NodeGroup, Option<NodeState>),
     Gauge(Gauge, Name),
-    /*>>Metric*/ Figure(Name),
+    Metric(Name),
 }
 
 /// A comparison operator.
@@ -103,7 +103,7 @@ pub(crate) enum Comparison {
     Equal,
     Unequal,
     AtLeast,
-    /*>>Greater*/ More,
+    Greater,
 }
 
 /// A name with its character position in the source text.
@@ -146,34 +146,44 @@ impl Predicate {
     }
 
     /// Returns whether the predicate uses a metric of `expect`, which is far more expensive to evaluate than anything else.
-    /*>>has_metric*/ pub fn has_figure(&self) -> bool {
-        self.condition.has_figure()
+    pub fn has_metric(&self) -> bool {
+        self.condition.has_metric()
+    }
+
+    /// The older name of [`Self::has_metric`].
+    pub fn has_figure(&self) -> bool {
+        self.has_metric()
     }
 
     /// Returns the metric's name and the number, if the predicate is a single comparison of a metric of `expect` with a number.
     #[doc(hidden)]
     pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
         match &self.condition {
-            Condition::Compare(Quantity::Figure(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
+            Condition::Compare(Quantity::Metric(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
             _ => None,
         }
     }
 
     /// Returns the event category, if the predicate is a single `on` condition.
-    /*>>event_category*/ pub fn happening(&self) -> Option<EventCategory> {
+    pub fn event_category(&self) -> Option<EventCategory> {
         match self.condition {
             Condition::On(category) => Some(category),
             _ => None,
         }
     }
+
+    /// The older name of [`Self::event_category`].
+    pub fn happening(&self) -> Option<EventCategory> {
+        self.event_category()
+    }
 }
 
 impl Condition {
-    /*>>has_metric*/ fn has_figure(&self) -> bool {
+    fn has_metric(&self) -> bool {
         match self {
-            Self::All(conditions) | Self::Any(conditions) => conditions.iter().any(Self::has_figure),
-            Self::Not(condition) => condition.has_figure(),
-            Self::Compare(left, _, right) => [left, right].iter().any(|operand| matches!(operand, Quantity::Figure(_))),
+            Self::All(conditions) | Self::Any(conditions) => conditions.iter().any(Self::has_metric),
+            Self::Not(condition) => condition.has_metric(),
+            Self::Compare(left, _, right) => [left, right].iter().any(|operand| matches!(operand, Quantity::Metric(_))),
             Self::Node(..) | Self::Task(..) | Self::On(_) => false,
         }
     }
@@ -203,7 +213,7 @@ impl Quantity {
             Self::Queue => facts.queue() as f64,
             Self::Count(group, state) => facts.count(*group, *state) as f64,
             Self::Gauge(gauge, name) => return facts.gauge(*gauge, &name.text),
-            Self::Figure(name) => return facts.metric(&name.text),
+            Self::Metric(name) => return facts.metric(&name.text),
         })
     }
 }
@@ -216,19 +226,19 @@ impl Comparison {
             Self::Equal => left == right,
             Self::Unequal => left != right,
             Self::AtLeast => left >= right,
-            Self::More => left > right,
+            Self::Greater => left > right,
         }
     }
 }
 
 /// The subject of a scenario's expectation: a numeric quantity, or a predicate, which counts as 1 if true and 0 if false.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ExpectationTarget(Form);
+pub struct ExpectationTarget(TargetKind);
 
 #[derive(Clone, Debug, PartialEq)]
-/*>>TargetKind*/ enum Form {
+enum TargetKind {
     Quantity(Quantity),
-    /*>>Condition*/ Test(Condition),
+    Condition(Condition),
 }
 
 impl ExpectationTarget {
@@ -238,8 +248,8 @@ impl ExpectationTarget {
     /// Returns an error if `text` is neither, with the position of the first problem.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         match parse::quantity(text) {
-            Ok(quantity) => Ok(Self(Form::Quantity(quantity))),
-            Err(_) => parse::predicate(text).map(|condition| Self(Form::Test(condition))),
+            Ok(quantity) => Ok(Self(TargetKind::Quantity(quantity))),
+            Err(_) => parse::predicate(text).map(|condition| Self(TargetKind::Condition(condition))),
         }
     }
 
@@ -249,16 +259,18 @@ impl ExpectationTarget {
     /// Returns an error if a name is unknown. The message gives the first such name and the valid alternatives.
     pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         match &self.0 {
-            Form::Quantity(quantity) => names.check_quantity(quantity),
-            Form::Test(condition) => names.check(condition),
+            TargetKind::Quantity(quantity) => names.check_quantity(quantity),
+            TargetKind::Condition(condition) => names.check(condition),
         }
     }
 
     /// Returns the target's current value, or `None` if the run has no such metric.
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
-            Form::Quantity(quantity) => quantity.value(facts),
-            Form::Test(condition) => Some(f64::from(u8::from(condition.holds(facts, EventCategories::default())))),
+            TargetKind::Quantity(quantity) => quantity.value(facts),
+            TargetKind::Condition(condition) => {
+                Some(f64::from(u8::from(condition.holds(facts, EventCategories::default()))))
+            }
         }
     }
 }

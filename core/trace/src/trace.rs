@@ -390,7 +390,7 @@ pub enum MessageKind {
 
 impl MessageKind {
     /// The message kinds of Raft (protocol 0), in the order of its message table. They have their own variants because Raft was once the only protocol.
-    /*>>RAFT_KINDS*/ const FIRST: [Self; 11] = [
+    const RAFT_KINDS: [Self; 11] = [
         Self::PreVote,
         Self::RequestVote,
         Self::Vote,
@@ -407,14 +407,14 @@ impl MessageKind {
     /// Returns the kind for the consensus message `name`.
     pub fn between_replicas(name: MessageName) -> Self {
         match name.protocol {
-            0 => Self::FIRST[usize::from(name.kind)],
+            0 => Self::RAFT_KINDS[usize::from(name.kind)],
             _ => Self::Protocol(name),
         }
     }
 
     /// Returns the protocol-independent purpose of a consensus message, or `None` for any other message.
     pub fn purpose(self) -> Option<Purpose> {
-        let raft_index = || Self::FIRST.iter().position(|kind| *kind == self);
+        let raft_index = || Self::RAFT_KINDS.iter().position(|kind| *kind == self);
         match self {
             Self::Protocol(name) => Some(name.purpose()),
             _ => raft_index().map(|kind| MessageName { protocol: 0, kind: kind as u8 }.purpose()),

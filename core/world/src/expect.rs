@@ -85,15 +85,16 @@ pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
 }
 
 /// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a statistic without samples.
-/*>>sampled_metric*/ pub(crate) fn sampled_figure(view: &View, key: &str) -> Option<f64> {
-    figure(view, key).filter(|_| !has_no_samples(view, key))
+pub(crate) fn sampled_metric(view: &View, key: &str) -> Option<f64> {
+    metric_value(view, key).filter(|_| !has_no_samples(view, key))
 }
 
 /// Returns whether `key` names a statistic whose population is empty. A view reports 0 for such a statistic, which would meet any upper bound.
 fn has_no_samples(view: &View, key: &str) -> bool {
     let sibling_key = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
-    let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|suffix| key.ends_with(&format!(".{suffix}")));
-    let has_value = |value: f64| figure(view, key) == Some(value);
+    let is_statistic =
+        ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|suffix| key.ends_with(&format!(".{suffix}")));
+    let has_value = |value: f64| metric_value(view, key) == Some(value);
     let population = match key {
         "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
         "detector.time_to_detect" => sibling_key("detected"),
@@ -113,12 +114,12 @@ fn has_no_samples(view: &View, key: &str) -> bool {
         _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
         _ => None,
     };
-    population.is_some_and(|count| figure(view, &count) == Some(0.0))
+    population.is_some_and(|count| metric_value(view, &count) == Some(0.0))
 }
 
 /// Returns the value of the metric or condition that an expectation names.
 pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
-    figure(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
+    metric_value(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
 }
 
 /// Returns the unit of a metric, or `None` for anything else that an expectation may name.
@@ -128,27 +129,28 @@ pub fn unit(name: &str) -> Option<Unit> {
 }
 
 /// Returns the value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`, `workers.w1.utilisation` or `services.web.ready`, or `None` if there is no such metric.
-/*>>metric_value*/ pub fn figure(view: &View, name: &str) -> Option<f64> {
+pub fn metric_value(view: &View, name: &str) -> Option<f64> {
     let key = released_name(name);
     let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
     match first {
-        "tally" => walk(&view.tally, rest),
-        "control" => walk(&view.control_tally, rest),
-        "containers" => walk(&view.container_tally, rest),
+        "tally" => number_at_path(&view.tally, rest),
+        "control" => number_at_path(&view.control_tally, rest),
+        "containers" => number_at_path(&view.container_tally, rest),
         "services" => metric_by_name(rest, view.services.iter().map(|service| (service.name.as_str(), service))),
         "classes" => metric_by_name(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
         "workers" => metric_by_name(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
-        "clients" | "detector" | "healing" | "availability" => walk(&view.metrics.resilience, name),
-        "bill" | "pools" | "data" => walk(&view.metrics.elastic, name),
-        "batch" => walk(&view.metrics.batch, rest),
+        "clients" | "detector" | "healing" | "availability" => number_at_path(&view.metrics.resilience, name),
+        "bill" | "pools" | "data" => number_at_path(&view.metrics.elastic, name),
+        "batch" => number_at_path(&view.metrics.batch, rest),
         "jobs" => metric_by_name(rest, view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job))),
         "queues" => {
             metric_by_name(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue)))
         }
-        "autoscalers" => {
-            metric_by_name(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| (autoscaler.name.as_str(), autoscaler)))
-        }
+        "autoscalers" => metric_by_name(
+            rest,
+            view.metrics.elastic.as_ref()?.autoscalers.iter().map(|autoscaler| (autoscaler.name.as_str(), autoscaler)),
+        ),
         "alarms" => metric_by_name(
             rest,
             view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)),
@@ -157,7 +159,7 @@ pub fn unit(name: &str) -> Option<Unit> {
             let (name, metric) = rest.rsplit_once('.')?;
             let sources =
                 view.metrics.clients()?.layers.iter().filter(|layer| view.classes[layer.class.index()].name == name);
-            walk(&sources.copied().reduce(LayerFigures::merged)?, metric)
+            number_at_path(&sources.copied().reduce(LayerFigures::merged)?, metric)
         }
         "failures" => {
             let (reason, _) = Failure::ALL.into_iter().find(|entry| entry.1 == rest)?;
@@ -170,20 +172,20 @@ pub fn unit(name: &str) -> Option<Unit> {
                     .map_or(0.0, |count| count.requests as f64),
             )
         }
-        _ => walk(&view.metrics, name),
+        _ => number_at_path(&view.metrics, name),
     }
 }
 
+/// The older name of [`metric_value`].
+pub use self::metric_value as figure;
+
 /// Returns a metric of the item whose name is a prefix of `path`. Names may contain dots.
-fn metric_by_name<'a, T: Serialize + 'a>(
-    path: &str,
-    mut items: impl Iterator<Item = (&'a str, &'a T)>,
-) -> Option<f64> {
-    items.find_map(|(name, item)| walk(item, path.strip_prefix(name)?.strip_prefix('.')?))
+fn metric_by_name<'a, T: Serialize + 'a>(path: &str, mut items: impl Iterator<Item = (&'a str, &'a T)>) -> Option<f64> {
+    items.find_map(|(name, item)| number_at_path(item, path.strip_prefix(name)?.strip_prefix('.')?))
 }
 
 /// Returns the number at the dotted `path` in the JSON form of `data`.
-/*>>number_at_path*/ fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
+fn number_at_path(data: &impl Serialize, path: &str) -> Option<f64> {
     let mut current = &serde_json::to_value(data).ok()?;
     for segment in path.split('.') {
         current = current.get(segment)?;

@@ -63,7 +63,7 @@ pub struct Ledger {
 
 impl Ledger {
     /// Disables fencing by attempt number.
-    /*>>disable_fencing*/ pub(crate) fn unfence(&mut self) {
+    pub(crate) fn disable_fencing(&mut self) {
         self.unfenced = true;
     }
 
@@ -111,8 +111,13 @@ impl Ledger {
     }
 
     /// Returns the tasks that `node` was running when it was last declared dead, with their attempt numbers.
-    /*>>orphans*/ pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
+    pub fn orphans(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
         self.orphans.iter().filter(move |(owner, ..)| *owner == node).map(|&(_, task, attempt)| (task, attempt))
+    }
+
+    /// The older name of [`Self::orphans`].
+    pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
+        self.orphans(node)
     }
 
     /// Applies one command.
@@ -185,7 +190,7 @@ impl Ledger {
                 self.sessions.open(session);
                 Outcome::Applied { attempt: 0 }
             }
-            Command::SetPolicy { .. } if self.knows(command) => Outcome::Ignored,
+            Command::SetPolicy { .. } if self.is_recorded(command) => Outcome::Ignored,
             Command::SetPolicy { family, choice } => {
                 self.policies[family as usize] = Some(choice);
                 Outcome::Applied { attempt: 0 }
@@ -197,23 +202,28 @@ impl Ledger {
 
     /// Returns whether `command` was recorded before, so that it changes nothing and may be acknowledged.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>is_recorded*/ pub fn knows(&self, command: &Command) -> bool {
+    pub fn is_recorded(&self, command: &Command) -> bool {
         match *command {
             Command::Submit { task, .. } => self.records.is_forgotten(task) || self.get(task).is_some(),
             Command::Finish { task, .. } | Command::Return { task, .. } => {
-                self.records.is_forgotten(task) || self.repeats(command)
+                self.records.is_forgotten(task) || self.is_duplicate_report(command)
             }
             Command::Join { node, boot } => self.node(node).boot >= boot || self.node(node).removed,
             Command::RemoveNode { node } => self.node(node).removed,
             Command::Register { session } => self.sessions.is_open(session),
             Command::SetPolicy { family, choice } => self.policy(family) >= Some(choice),
-            Command::Container(ref change) => self.knows_container_command(change),
+            Command::Container(ref change) => self.is_container_command_recorded(change),
             _ => false,
         }
     }
 
+    /// The older name of [`Self::is_recorded`].
+    pub fn knows(&self, command: &Command) -> bool {
+        self.is_recorded(command)
+    }
+
     /// Returns whether `command` is a worker's report that was recorded before under the same attempt number.
-    /*>>is_duplicate_report*/ pub fn repeats(&self, command: &Command) -> bool {
+    pub fn is_duplicate_report(&self, command: &Command) -> bool {
         let has_state = |task, node, attempt, status| {
             let is_match = |record: &Record| {
                 record.status == Some(status) && record.attempt == attempt && record.node == Some(node)
@@ -225,6 +235,11 @@ impl Ledger {
             Command::Return { task, node, attempt, .. } => has_state(task, node, attempt, TaskStatus::Waiting),
             _ => false,
         }
+    }
+
+    /// The older name of [`Self::is_duplicate_report`].
+    pub fn repeats(&self, command: &Command) -> bool {
+        self.is_duplicate_report(command)
     }
 
     /// Returns the task's current attempt number if `command` is a report whose attempt can never be current again.
@@ -254,14 +269,16 @@ impl Ledger {
     /// Returns the simulated size of a snapshot of the ledger, in bytes.
     pub fn bytes(&self) -> u64 {
         const SESSION_BYTES: usize = 16;
-const REPLY_BYTES: usize = 12;
-const TASK_BYTES: usize = 32;
-const ORPHAN_BYTES: usize = 12;
-const NODE_BYTES: usize = 8;
-const FIXED_BYTES: usize = 64;
-let sessions = self.sessions.len() * SESSION_BYTES + self.sessions.replies() * REPLY_BYTES;
-let tasks = self.records.len() * TASK_BYTES + self.orphans.len() * ORPHAN_BYTES;
-(tasks + self.nodes.len() * NODE_BYTES + sessions + FIXED_BYTES) as u64 + self.containers.bytes() + self.shards.bytes()
+        const REPLY_BYTES: usize = 12;
+        const TASK_BYTES: usize = 32;
+        const ORPHAN_BYTES: usize = 12;
+        const NODE_BYTES: usize = 8;
+        const FIXED_BYTES: usize = 64;
+        let sessions = self.sessions.len() * SESSION_BYTES + self.sessions.replies() * REPLY_BYTES;
+        let tasks = self.records.len() * TASK_BYTES + self.orphans.len() * ORPHAN_BYTES;
+        (tasks + self.nodes.len() * NODE_BYTES + sessions + FIXED_BYTES) as u64
+            + self.containers.bytes()
+            + self.shards.bytes()
     }
 
     /// Returns the record of `node`, or a default record if the node is unknown.
@@ -297,7 +314,8 @@ let tasks = self.records.len() * TASK_BYTES + self.orphans.len() * ORPHAN_BYTES;
 
     /// Returns the unfinished tasks that are assigned to `node`, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
-        let is_assigned = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
+        let is_assigned =
+            move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
         self.records.iter().filter(move |(_, record)| is_assigned(record))
     }
 

@@ -119,7 +119,7 @@ causes! {
 
 impl Unfinished {
     /// Returns the summary sentence, using `since` as the formatted value of [`Unfinished::since`].
-    /*>>describe*/ pub fn worded(&self, since: &str) -> String {
+    pub fn describe(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
         if tasks == 0 {
             return "All work is done, and the next periodic jobs are released as the run ends.".to_owned();
@@ -132,7 +132,14 @@ impl Unfinished {
         };
         let noun = if tasks == 1 { "task is" } else { "tasks are" };
         let template = self.cause.words();
-        let reason = template.split_once("{0}").map_or_else(|| template.to_owned(), |(before, after)| format!("{before}{}{after}", self.subject));
+        let reason = template
+            .split_once("{0}")
+            .map_or_else(|| template.to_owned(), |(before, after)| format!("{before}{}{after}", self.subject));
         format!("{tasks} {noun} unfinished, {state}since {since}: {reason}.")
+    }
+
+    /// The older name of [`Self::describe`].
+    pub fn worded(&self, since: &str) -> String {
+        self.describe(since)
     }
 }

@@ -138,7 +138,7 @@ pub struct ClassStats {
     deadlines: DeadlineStats,
     /// The sum of the turnaround times, each multiplied by its task's weight.
     weighted_turnaround_sum: u128,
-weight_sum: u64,
+    weight_sum: u64,
     sums: [u128; FIELD_COUNT],
     max: [u64; FIELD_COUNT],
     slowdown_squares: f64,
@@ -191,7 +191,7 @@ impl ClassStats {
         self.tasks += other.tasks;
         self.deadlines.merge(&other.deadlines);
         self.weighted_turnaround_sum += other.weighted_turnaround_sum;
-self.weight_sum += other.weight_sum;
+        self.weight_sum += other.weight_sum;
         self.slowdown_squares += other.slowdown_squares;
         for field_index in 0..FIELD_COUNT {
             self.sums[field_index] += other.sums[field_index];
@@ -230,7 +230,8 @@ self.weight_sum += other.weight_sum;
 
     fn summarise(&self, with_overdue: DeadlineStats) -> Summary {
         let sums = self.with_recent_sums();
-        let [response, wait, turnaround, slowdown] = [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
+        let [response, wait, turnaround, slowdown] =
+            [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
         let total = sums.sums[SLOWDOWN] as f64;
         let fairness =
             if sums.slowdown_squares > 0.0 { total * total / (self.tasks as f64 * sums.slowdown_squares) } else { 0.0 };
@@ -267,7 +268,8 @@ self.weight_sum += other.weight_sum;
 
     /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
-        let field_index = ["response", "wait", "turnaround", "slowdown"].iter().position(|candidate| *candidate == field)?;
+        let field_index =
+            ["response", "wait", "turnaround", "slowdown"].iter().position(|candidate| *candidate == field)?;
         let sums = self.with_recent_sums();
         let count = Some(self.tasks + infinite_count).filter(|count| *count > 0)?;
         let rank = match name {
@@ -278,7 +280,7 @@ self.weight_sum += other.weight_sum;
         Some(match name {
             _ if rank > self.tasks => f64::INFINITY,
             "mean" => self.stat(&sums, field_index).mean,
-            _ => self.ranked(&sums, field_index)(rank),
+            _ => self.rank_lookup(&sums, field_index)(rank),
         })
     }
 
@@ -294,14 +296,14 @@ self.weight_sum += other.weight_sum;
         if self.tasks == 0 {
             return Stat::default();
         }
-        let value_at_rank = self.ranked(sums, field_index);
+        let value_at_rank = self.rank_lookup(sums, field_index);
         let [p50, p90, p95, p99] = [50, 90, 95, 99].map(|percent| value_at_rank(nearest_rank(self.tasks, percent)));
         let mean = sums.sums[field_index] as f64 / self.tasks as f64 / unit_of(field_index);
         Stat { mean, p50, p90, p95, p99, max: sums.max[field_index] as f64 / unit_of(field_index) }
     }
 
     /// Returns a function that maps a rank, counted from 1, to the field's value at that rank.
-    /*>>rank_lookup*/ fn ranked(&self, sums: &Self, field_index: usize) -> impl Fn(u64) -> f64 + use<> {
+    fn rank_lookup(&self, sums: &Self, field_index: usize) -> impl Fn(u64) -> f64 + use<> {
         let mut recent: Vec<u128> = self.recent.iter().map(|sample| sample.fields()[field_index].into()).collect();
         let mut histogram = self.histograms[field_index].clone();
         let max = sums.max[field_index];

@@ -31,7 +31,7 @@ pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Ve
 /// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
 #[inline(never)]
 fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) -> Vec<Step> {
-    let mut builder = Swarm { faults, seed, steps: Vec::new() };
+    let mut builder = FaultScriptBuilder { faults, seed, steps: Vec::new() };
     let rates = &faults.random;
     let pick_one = |names: &[String], rng: &mut Rng| names[rng.below(names.len() as u64) as usize].clone();
     if !controls.is_empty() {
@@ -77,7 +77,7 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
     }
     if controls.len() > 1 {
         builder.draw("partition", rates.partition, |rng| {
-            (Input::Partition(halves(controls, rng)), Some(Input::Heal(All::All)))
+            (Input::Partition(random_partition(controls, rng)), Some(Input::Heal(All::All)))
         });
         builder.draw("impair", rates.impair, |rng| {
             let (from, to) = pick_two(controls, rng);
@@ -100,7 +100,8 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
     }
     let nodes: Vec<_> = controls.iter().chain(workers).cloned().collect();
     if !nodes.is_empty() {
-        builder.draw("isolate", rates.isolate, |rng| (Input::Isolate(pick_one(&nodes, rng)), Some(Input::Heal(All::All))));
+        builder
+            .draw("isolate", rates.isolate, |rng| (Input::Isolate(pick_one(&nodes, rng)), Some(Input::Heal(All::All))));
     }
     if !workers.is_empty() {
         builder.draw("worker_crash", rates.worker_crash, |rng| {
@@ -119,7 +120,7 @@ fn pick_two(names: &[String], rng: &mut Rng) -> (String, String) {
 }
 
 /// Splits `names` at random into two non-empty groups.
-/*>>random_partition*/ fn halves(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
+fn random_partition(names: &[String], rng: &mut Rng) -> Vec<Vec<String>> {
     loop {
         let (left, right): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|_| rng.below(2) == 0);
         if !left.is_empty() && !right.is_empty() {
@@ -128,13 +129,13 @@ fn pick_two(names: &[String], rng: &mut Rng) -> (String, String) {
     }
 }
 
-/*>>FaultScriptBuilder*/ struct Swarm<'a> {
+struct FaultScriptBuilder<'a> {
     faults: &'a Faults,
     seed: u64,
     steps: Vec<Step>,
 }
 
-impl Swarm<'_> {
+impl FaultScriptBuilder<'_> {
     /// Adds faults of one kind at a mean `rate` per second. `fault` returns the input that injects a fault and, if there is one, the input that ends it.
     fn draw(&mut self, kind: &str, rate: f64, mut fault: impl FnMut(&mut Rng) -> (Input, Option<Input>)) {
         if rate <= 0.0 {

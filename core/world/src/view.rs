@@ -111,7 +111,7 @@ pub struct PolicyView {
 
 impl PolicyView {
     #[doc(hidden)]
-    /*>>from_policy*/ pub fn of<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
+    pub fn from_policy<F: switchyard_base::policy::Family>(policy: &switchyard_base::policy::Policy<F>) -> Self {
         Self { key: policy.key(), params: policy.params().map(|(param, value)| (param.key, value.clone())).collect() }
     }
 }

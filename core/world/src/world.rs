@@ -211,13 +211,18 @@ impl World {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as [`World::new`] does.
-    /*>>with_seed_offset*/ pub fn by_chance(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
-        Self::from_config_by_chance(&scenario.clone().into(), seed_offset)
+    pub fn with_seed_offset(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
+        Self::from_config_with_seed_offset(&scenario.clone().into(), seed_offset)
+    }
+
+    /// The older name of [`Self::with_seed_offset`].
+    pub fn by_chance(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
+        Self::with_seed_offset(scenario, seed_offset)
     }
 
     /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the tasks.
     #[doc(hidden)]
-    /*>>from_config_with_seed_offset*/ pub fn from_config_by_chance(config: &RunConfig, seed_offset: u64) -> Result<Self, Problem> {
+    pub fn from_config_with_seed_offset(config: &RunConfig, seed_offset: u64) -> Result<Self, Problem> {
         config.check()?;
         let reseeded = Scenario { seed: config.scenario.seed.wrapping_add(seed_offset), ..config.scenario.clone() };
         Self::build(&reseeded, &config.additions, config.scenario.seed).map_err(without_path)
@@ -225,11 +230,11 @@ impl World {
 
     /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to test that the checker notices.
     #[doc(hidden)]
-    /*>>disable_fencing*/ pub fn unfence(&mut self) {
-        self.control_nodes.iter_mut().for_each(|control| control.ledger.unfence());
+    pub fn disable_fencing(&mut self) {
+        self.control_nodes.iter_mut().for_each(|control| control.ledger.disable_fencing());
         if let Some(plane) = &mut self.replicated_plane {
-            plane.ledger.unfence();
-            Arc::make_mut(&mut plane.initial_ledger).unfence();
+            plane.ledger.disable_fencing();
+            Arc::make_mut(&mut plane.initial_ledger).disable_fencing();
         }
     }
 
@@ -329,8 +334,13 @@ impl World {
     }
 
     /// Returns the first safety violation, if there was one.
-    /*>>violation*/ pub fn broken(&self) -> Option<Violation> {
+    pub fn violation(&self) -> Option<Violation> {
         self.violation
+    }
+
+    /// The older name of [`Self::violation`].
+    pub fn broken(&self) -> Option<Violation> {
+        self.violation()
     }
 
     /// Returns the current simulated time.
@@ -374,24 +384,30 @@ impl World {
     }
 
     /// Returns whether only heartbeats are left unless an input arrives, or whether the run has continued only because an input is expected. Events after that point are meaningless if no input comes.
-    /*>>is_idle*/ pub fn is_lull(&self) -> bool {
+    pub fn is_idle(&self) -> bool {
         self.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
     }
 
+    /// The older name of [`Self::is_idle`].
+    pub fn is_lull(&self) -> bool {
+        self.is_idle()
+    }
+
     /// Returns the approximate size of a clone in bytes, based on the parts that grow with nodes, tasks and logs.
-    /*>>size_bytes*/ pub fn weight(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         const FIXED_BYTES: usize = 200_000;
-const WORKER_BYTES: usize = 2_048;
-const LOG_ENTRY_BYTES: usize = 96;
-const LEDGER_RECORD_BYTES: usize = 64;
-const TIMER_BYTES: usize = 48;
+        const WORKER_BYTES: usize = 2_048;
+        const LOG_ENTRY_BYTES: usize = 96;
+        const LEDGER_RECORD_BYTES: usize = 64;
+        const TIMER_BYTES: usize = 48;
         let logs = self
             .control_nodes
             .iter()
             .filter_map(|control| control.replica.as_deref())
             .map(control::node::Replica::log_len);
-        let ledgers = (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * LEDGER_RECORD_BYTES;
-FIXED_BYTES
+        let ledgers =
+            (1 + self.control_nodes.len()) * self.tasks.len().min(crate::ledger::RETAINED) * LEDGER_RECORD_BYTES;
+        FIXED_BYTES
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER_BYTES
             + self.tasks.len() * size_of::<clients::source::Task>()
             + ledgers
@@ -399,6 +415,11 @@ FIXED_BYTES
             + self.batch.as_deref().map_or(0, batch::Batch::size_bytes)
             + logs.sum::<usize>() * LOG_ENTRY_BYTES
             + self.event_queue.len() * TIMER_BYTES
+    }
+
+    /// The older name of [`Self::size_bytes`].
+    pub fn weight(&self) -> usize {
+        self.size_bytes()
     }
 
     /// Returns the time of the next step, or `None` if nothing is left to happen before the end of the run.
@@ -410,7 +431,7 @@ FIXED_BYTES
             return Some(self.now);
         }
         let at = self.event_queue.peek()?;
-        (at <= self.setup.until && !self.is_quiet()).then_some(at)
+        (at <= self.setup.until && !self.can_stop()).then_some(at)
     }
 
     /// Takes one step. Returns `false` if nothing is left to happen.
@@ -521,7 +542,7 @@ FIXED_BYTES
     }
 
     #[inline]
-    /*>>can_stop*/ fn is_quiet(&self) -> bool {
+    fn can_stop(&self) -> bool {
         !self.expects_input && self.is_quiescent()
     }
 

@@ -7,13 +7,14 @@ use html5ever::tokenizer::{BufferQueue, Tag, TagKind, Token, TokenSink, TokenSin
 use switchyard::{builtin, link};
 
 /// HTML and SVG attributes that hold one URL.
-/*>>URL_ATTRIBUTES*/ const NAMES: [&str; 9] = ["href", "xlink:href", "src", "action", "formaction", "poster", "data", "cite", "background"];
+const URL_ATTRIBUTES: [&str; 9] =
+    ["href", "xlink:href", "src", "action", "formaction", "poster", "data", "cite", "background"];
 /// JSON keys that hold a URL in a web app manifest or a search index.
-/*>>URL_KEYS*/ const FIELDS: [&str; 4] = ["href", "src", "start_url", "url"];
+const URL_KEYS: [&str; 4] = ["href", "src", "start_url", "url"];
 
 /// The kind of target that a link has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>LinkKind*/ pub enum Use {
+pub enum LinkKind {
     /// A file that is requested.
     File,
     /// A folder against which other links are resolved.
@@ -33,37 +34,37 @@ pub enum Program {
 
 /// The links and anchors of one file.
 #[derive(Default)]
-/*>>FileLinks*/ pub struct Said {
+pub struct FileLinks {
     /// The file's links, unresolved.
-    pub links: Vec<(String, Use)>,
+    pub links: Vec<(String, LinkKind)>,
     /// The IDs of the file's elements.
     pub ids: BTreeSet<String>,
     /// The application on this page, or `None` for a static file.
     pub program: Option<Program>,
 }
 
-impl Said {
+impl FileLinks {
     /// Parses `content` according to the extension of `name`. Other file types have no links.
-    /*>>parse*/ pub fn of(name: &str, content: &[u8]) -> Result<Self> {
+    pub fn parse(name: &str, content: &[u8]) -> Result<Self> {
         let text = String::from_utf8_lossy(content);
         let mut file = Self::default();
         match name.rsplit_once('.').map_or("", |(_, extension)| extension) {
-            "html" | "svg" => file = page(&text),
-            "css" => file.style(&text),
-            "js" | "mjs" => file.script(&text),
-            "json" | "webmanifest" => file.fields(&serde_json::from_str(&text)?),
+            "html" | "svg" => file = parse_html(&text),
+            "css" => file.scan_css(&text),
+            "js" | "mjs" => file.scan_script(&text),
+            "json" | "webmanifest" => file.scan_json(&serde_json::from_str(&text)?),
             _ => {}
         }
         ensure!(file.links.iter().all(|(link, _)| !link.contains('\n')), "a link has a line break");
         Ok(file)
     }
 
-    /*>>add_link*/ fn name(&mut self, link: &str) {
-        self.links.push((link.trim().to_owned(), Use::File));
+    fn add_link(&mut self, link: &str) {
+        self.links.push((link.trim().to_owned(), LinkKind::File));
     }
 
     /// Collects the links of a style sheet, from `url(…)` and `@import`.
-    /*>>scan_css*/ fn style(&mut self, text: &str) {
+    fn scan_css(&mut self, text: &str) {
         let quotes = ['"', '\''];
         for part in text.split("url(").skip(1) {
             let end = |text: &str| text.find(')').unwrap_or(text.len());
@@ -72,17 +73,17 @@ impl Said {
                 Some(quoted) => quoted.split(quotes).next().unwrap_or_default(),
                 None => &inner[..end(inner)],
             };
-            self.name(link);
+            self.add_link(link);
         }
         for part in text.split("@import").skip(1) {
             if let Some(quoted) = part.trim_start().strip_prefix(quotes) {
-                self.name(quoted.split(quotes).next().unwrap_or_default());
+                self.add_link(quoted.split(quotes).next().unwrap_or_default());
             }
         }
     }
 
     /// Collects the links of a script: strings that begin with `./` or `../`, except for object keys.
-    /*>>scan_script*/ fn script(&mut self, text: &str) {
+    fn scan_script(&mut self, text: &str) {
         for quote in ['"', '\''] {
             for (offset, _) in text.match_indices(&format!("{quote}.")) {
                 let inner = &text[offset + 1..];
@@ -91,21 +92,21 @@ impl Said {
                 let after = &inner[end..];
                 let is_key = after[1..].trim_start().starts_with(':');
                 if !is_key && after.starts_with(quote) && (link.starts_with("./") || link.starts_with("../")) {
-                    let kind = if link.ends_with('/') { Use::Folder } else { Use::File };
+                    let kind = if link.ends_with('/') { LinkKind::Folder } else { LinkKind::File };
                     self.links.push((link.to_owned(), kind));
                 }
             }
         }
     }
 
-    /*>>scan_json*/ fn fields(&mut self, value: &serde_json::Value) {
+    fn scan_json(&mut self, value: &serde_json::Value) {
         match value {
-            serde_json::Value::Array(items) => items.iter().for_each(|item| self.fields(item)),
+            serde_json::Value::Array(items) => items.iter().for_each(|item| self.scan_json(item)),
             serde_json::Value::Object(fields) => {
                 for (key, value) in fields {
                     match value.as_str() {
-                        Some(link) if FIELDS.contains(&key.as_str()) => self.name(link),
-                        _ => self.fields(value),
+                        Some(link) if URL_KEYS.contains(&key.as_str()) => self.add_link(link),
+                        _ => self.scan_json(value),
                     }
                 }
             }
@@ -113,7 +114,7 @@ impl Said {
         }
     }
 
-    /*>>scan_tag*/ fn tag(&mut self, tag: &Tag) {
+    fn scan_tag(&mut self, tag: &Tag) {
         let value = |name: &str| {
             let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
             found.map(|attribute| attribute.value.to_string())
@@ -126,67 +127,68 @@ impl Said {
         if value("data-embed").is_some() && &*tag.name == "html" {
             self.program = Some(Program::Embed);
         }
-        for name in NAMES {
+        for name in URL_ATTRIBUTES {
             if let Some(link) = value(name) {
-                self.name(&link);
+                self.add_link(&link);
             }
         }
         for list in ["srcset", "imagesrcset"].iter().filter_map(|name| value(name)) {
-            list.split(',').filter_map(|part| part.split_whitespace().next()).for_each(|link| self.name(link));
+            list.split(',').filter_map(|part| part.split_whitespace().next()).for_each(|link| self.add_link(link));
         }
         if let Some(style) = value("style") {
-            self.style(&style);
+            self.scan_css(&style);
         }
         match &*tag.name {
             "meta" => {
                 let content = value("content").unwrap_or_default();
                 if content.starts_with("./") || content.starts_with("../") {
-                    self.name(&content);
+                    self.add_link(&content);
                 } else if value("http-equiv").is_some_and(|kind| kind.eq_ignore_ascii_case("refresh")) {
-                    content.split_once("url=").into_iter().for_each(|(_, link)| self.name(link));
+                    content.split_once("url=").into_iter().for_each(|(_, link)| self.add_link(link));
                 }
             }
-            "switchyard-figure" => value("scenario").into_iter().for_each(|scenario| self.scenario(&scenario)),
+            "switchyard-figure" => value("scenario").into_iter().for_each(|scenario| self.scan_scenario(&scenario)),
             _ => {}
         }
     }
 
     /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name or inline YAML.
-    /*>>scan_scenario*/ fn scenario(&mut self, scenario: &str) {
-        let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
+    fn scan_scenario(&mut self, scenario: &str) {
+        let is_builtin_or_link =
+            builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
         if !is_builtin_or_link && !switchyard::lab::LabInput::is_experiment(scenario) && !scenario.contains('\n') {
-            self.name(scenario);
+            self.add_link(scenario);
         }
     }
 }
 
-/*>>parse_html*/ fn page(text: &str) -> Said {
+fn parse_html(text: &str) -> FileLinks {
     let input = BufferQueue::default();
     input.push_back(text.into());
-    let tokenizer = Tokenizer::new(Tags::default(), Default::default());
+    let tokenizer = Tokenizer::new(LinkSink::default(), Default::default());
     let _ = tokenizer.feed(&input);
     tokenizer.end();
-    tokenizer.sink.said.into_inner()
+    tokenizer.sink.file.into_inner()
 }
 
 /// An HTML token sink that collects links from tags and `<style>` elements.
 #[derive(Default)]
-/*>>LinkSink*/ struct Tags {
-    /*>>file*/ said: RefCell<Said>,
-    /*>>open_style*/ styled: RefCell<Option<String>>,
+struct LinkSink {
+    file: RefCell<FileLinks>,
+    open_style: RefCell<Option<String>>,
 }
 
-impl TokenSink for Tags {
+impl TokenSink for LinkSink {
     type Handle = ();
 
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
         match token {
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                self.said.borrow_mut().tag(&tag);
+                self.file.borrow_mut().scan_tag(&tag);
                 return match &*tag.name {
                     "script" => TokenSinkResult::RawData(RawKind::ScriptData),
                     "style" => {
-                        *self.styled.borrow_mut() = Some(String::new());
+                        *self.open_style.borrow_mut() = Some(String::new());
                         TokenSinkResult::RawData(RawKind::Rawtext)
                     }
                     "title" | "textarea" => TokenSinkResult::RawData(RawKind::Rcdata),
@@ -194,12 +196,12 @@ impl TokenSink for Tags {
                 };
             }
             Token::TagToken(_) => {
-                if let Some(style) = self.styled.borrow_mut().take() {
-                    self.said.borrow_mut().style(&style);
+                if let Some(style) = self.open_style.borrow_mut().take() {
+                    self.file.borrow_mut().scan_css(&style);
                 }
             }
             Token::CharacterTokens(text) => {
-                if let Some(style) = self.styled.borrow_mut().as_mut() {
+                if let Some(style) = self.open_style.borrow_mut().as_mut() {
                     style.push_str(&text);
                 }
             }

@@ -7,7 +7,7 @@ use serde_json::json;
 use switchyard::exercise;
 
 use super::moodle::{Moodle, Network, with_moodle};
-use super::{EDITOR, WITHIN, editor_source, predict, solve, type_source};
+use super::{EDITOR, LESSON_PRELUDE, editor_source, predict, solve, type_source};
 
 const CODE: &str = "SY1.queues.example";
 const RESPONSE: &str = "interactions.0.student_response";
@@ -50,13 +50,13 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
         };
         let type_draft = async |draft: &str| {
             type_source(page, draft).await?;
-            page.holds("the stored draft", &format!("JSON.stringify(localStorage).includes('{draft}')")).await
+            page.wait_for_js("the stored draft", &format!("JSON.stringify(localStorage).includes('{draft}')")).await
         };
         open().await?;
         type_draft("// An early draft").await?;
         moodle.run("window.otherComputer = { ...localStorage }").await?;
         type_source(page, solution).await?;
-        moodle.run(&format!("{WITHIN} {EDITOR} one('run-tests').click()")).await?;
+        moodle.run(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()")).await?;
         moodle.expect_sent(100).await?;
         type_draft("// A later edit").await?;
         ensure!(open().await? == "// A later edit");
@@ -71,7 +71,7 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
 
 async fn solving_offline(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-a").await?;
-    moodle.run(&format!("{WITHIN} moodle.writeCount = 0; return figure.start().then(() => null)")).await?;
+    moodle.run(&format!("{LESSON_PRELUDE} moodle.writeCount = 0; return figure.start().then(() => null)")).await?;
     moodle.set_network(Network::Offline).await?;
     solve(moodle.page).await?;
     moodle.expect_status("100 of 100 · completed · not saved yet").await?;
@@ -247,5 +247,5 @@ async fn expect_solved(moodle: &Moodle<'_>) -> Result<()> {
 async fn block_storage(moodle: &Moodle<'_>) -> Result<()> {
     let script =
         "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError') } })";
-    moodle.page.before_pages(script).await
+    moodle.page.add_init_script(script).await
 }

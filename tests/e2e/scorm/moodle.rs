@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use xtask::{scope::needed, tools};
 
-use super::{GUIDE, packed};
+use super::{GUIDE, pack_and_serve};
 use crate::harness::{Page, visit};
 
 /// The state of the browser's connection.
@@ -34,7 +34,7 @@ pub async fn with_moodle(
         for (field, value) in choices {
             page.choose(field, value).await?;
         }
-        let server = packed(page, &tools, name).await?;
+        let server = pack_and_serve(page, &tools, name).await?;
         // With reduced motion, no figure starts by itself at each launch.
         let media = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.chromium("Emulation.setEmulatedMedia", media).await?;
@@ -46,7 +46,7 @@ pub async fn with_moodle(
         test(&moodle).await?;
         let false_claims = moodle.run("moodle.leave(); return moodle.falseClaims").await?;
         ensure!(false_claims == json!([]), "the page claimed {false_claims}");
-        let mut complaints = page.complaints().await?;
+        let mut complaints = page.console_problems().await?;
         complaints.retain(|complaint| !complaint.contains("net::ERR_"));
         ensure!(complaints.is_empty(), "the browser complained: {complaints:?}");
         Ok(())
@@ -57,7 +57,7 @@ pub async fn with_moodle(
 impl Moodle<'_> {
     /// Runs a script in the stand-in's page.
     pub async fn run(&self, script: &str) -> Result<Value> {
-        self.page.ask(script, vec![]).await
+        self.page.evaluate(script, vec![]).await
     }
 
     /// Opens the student's latest attempt.
@@ -67,7 +67,7 @@ impl Moodle<'_> {
 
     /// Opens the package with the options of `launch` in `moodle.html`.
     pub async fn launch_with(&self, student: &str, options: Value) -> Result<()> {
-        self.page.ask("return moodle.launch(...arguments)", vec![json!(student), options]).await
+        self.page.evaluate("return moodle.launch(...arguments)", vec![json!(student), options]).await
     }
 
     /// Changes the connection for the package's requests and for the stand-in's commits.
@@ -80,24 +80,24 @@ impl Moodle<'_> {
         let conditions =
             json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
         self.page.chromium("Network.emulateNetworkConditions", conditions).await?;
-        self.page.holds("the new connection", &format!("navigator.onLine !== {is_offline}")).await
+        self.page.wait_for_js("the new connection", &format!("navigator.onLine !== {is_offline}")).await
     }
 
     /// Sends the event with which a figure announces its completion code.
     pub async fn announce_code(&self, code: &str) -> Result<()> {
         let script = "moodle.lesson.querySelector('.exercise switchyard-figure')
             .dispatchEvent(new CustomEvent('solved', { detail: { code: arguments[0] } }))";
-        self.page.ask(script, vec![json!(code)]).await
+        self.page.evaluate(script, vec![json!(code)]).await
     }
 
     /// Returns the server's value of a field below `cmi`, or an empty text.
     pub async fn field(&self, name: &str) -> Result<String> {
-        self.page.ask("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)]).await
+        self.page.evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)]).await
     }
 
     /// Waits until the package's status line contains `text`.
     pub async fn expect_status(&self, text: &str) -> Result<()> {
-        let outcome = self.page.holds(text, &format!("moodle.status.includes({})", json!(text))).await;
+        let outcome = self.page.wait_for_js(text, &format!("moodle.status.includes({})", json!(text))).await;
         outcome.context(format!("the status is {}", self.run("return moodle.status").await?))
     }
 

@@ -16,9 +16,9 @@ soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without t
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
 /// A soak suite that picks its protocol at random: its name, a function that runs seeds, and a function that returns a seed's scenario.
-/*>>Suite*/ type Mixed = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
+type Suite = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
 
-/*>>SUITES*/ const MIXED: [Mixed; 3] = [
+const SUITES: [Mixed; 3] = [
     (laws::NAME, |seeds, on_seed_done| laws::run_all(seeds, on_seed_done), laws::scenario),
     (resilience::NAME, |seeds, on_seed_done| resilience::run_all(seeds, on_seed_done), resilience::scenario),
     (progress::NAME, |seeds, on_seed_done| progress::run_all(seeds, on_seed_done), progress::scenario),
@@ -36,7 +36,9 @@ fn main() -> ExitCode {
         "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
         _ => Trial::all().collect(),
     };
-    trials.retain(|trial| name.is_none_or(|name| trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name)));
+    trials.retain(|trial| {
+        name.is_none_or(|name| trial.protocol == name || trial.mistake.is_some_and(|(key, _)| key == name))
+    });
     let suite = MIXED.iter().find(|suite| name.is_some_and(|name| name == suite.0));
     match (command, &numbers[..], trials.first(), suite) {
         ("", &[first, count], _, Some((name, run, _))) => {
@@ -68,9 +70,9 @@ fn soak(trial: Trial, seeds: Range<u64>) -> bool {
 }
 
 /// A callback that is invoked after each seed.
-/*>>OnSeedDone*/ type Done<'a> = &'a (dyn Fn() + Sync);
+type OnSeedDone<'a> = &'a (dyn Fn() + Sync);
 
-/*>>run_with_progress*/ fn watched(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
+fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
     let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(name);
     let report = run(&|| bar.inc(1));
@@ -84,9 +86,10 @@ fn soak(trial: Trial, seeds: Range<u64>) -> bool {
     report.bad.is_empty() && (report.never().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
 }
 
-/*>>find_violation*/ fn hunt(trial: Trial, seeds: Range<u64>) -> bool {
+fn find_violation(trial: Trial, seeds: Range<u64>) -> bool {
     let found = trial.hunt(seeds);
-    let outcome = found.map_or_else(|| "not found".to_owned(), |(seed, violation)| format!("seed {seed} breaks {violation:?}"));
+    let outcome =
+        found.map_or_else(|| "not found".to_owned(), |(seed, violation)| format!("seed {seed} breaks {violation:?}"));
     println!("{} {}: {outcome}", trial.protocol, trial.mistake.map_or("", |(key, _)| key));
     found.is_some()
 }

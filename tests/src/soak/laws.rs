@@ -9,7 +9,7 @@ mod record;
 mod tiers;
 
 use super::{Report, report};
-use draw::Draw;
+use draw::Setup;
 use std::ops::Range;
 use switchyard::scenario::Scenario;
 
@@ -24,11 +24,11 @@ type Law<T> = (&'static str, fn(&T) -> Verdict);
 
 /// Returns the scenario on which the conservation laws are checked for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
-    Draw::new(seed).scenario()
+    Setup::new(seed).scenario()
 }
 
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
-    let setup = Draw::new(seed);
+    let setup = Setup::new(seed);
     let record = setup.run();
     let conserved = conservation::LAWS.iter().map(|(name, law)| (*name, law(&record)));
     let mut applied = Vec::new();
@@ -53,7 +53,7 @@ pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
 }
 
 /// Checks that two amounts agree, allowing for the rounding of times to microseconds.
-/*>>check_close*/ fn close(label: &str, actual: f64, expected: f64) -> Verdict {
+fn check_close(label: &str, actual: f64, expected: f64) -> Verdict {
     if (actual - expected).abs() <= 1e-4 * expected.abs().max(1.0) {
         Ok(true)
     } else {
@@ -61,6 +61,6 @@ pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     }
 }
 
-/*>>check_at_most*/ fn at_most(label: &str, actual: f64, bound: f64) -> Verdict {
+fn check_at_most(label: &str, actual: f64, bound: f64) -> Verdict {
     if actual <= bound + 1e-3 { Ok(true) } else { Err(format!("{label} is {actual}, above {bound}")) }
 }

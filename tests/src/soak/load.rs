@@ -59,11 +59,11 @@ network: {{latency: {latency}, loss: {loss}}}
 faults: {{random: {rates}, until: 20s}}
 "
     );
-    within_bounds(Scenario::parse(&text).expect("the scenario reads"))
+    limit_crashes(Scenario::parse(&text).expect("the scenario reads"))
 }
 
 /// Limits crashes to a minority if the log is only in memory, since it would not survive more. The other nodes are paused instead.
-/*>>limit_crashes*/ fn within_bounds(mut scenario: Scenario) -> Scenario {
+fn limit_crashes(mut scenario: Scenario) -> Scenario {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else { return scenario };
     let controls = scenario.names().control;

@@ -25,11 +25,11 @@ const STEPS_MAX: u64 = 30_000_000;
 const NETWORKS: &str = "|latency: {uniform: {low: 1ms, high: 2ms}},|latency: {exponential: {mean: 10ms}},\
     |latency: {uniform: {low: 20ms, high: 60ms}},|latency: {fixed: 5ms}, loss: 0.02,";
 const DETECTORS: &str = "{heartbeat: 200ms, timeout: 1s}|{heartbeat: 2s, timeout: 6s}|phi_accrual|chen|swim|gossip";
-/*>>FAULT_RATES*/ const SWARMS: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
+const FAULT_RATES: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
 /// The coverage goals: every feature must be enabled for some seed, and every exemption must be needed for one.
-/*>>COVERAGE_GOALS*/ const SOMETIMES: [&str; 12] = [
+const COVERAGE_GOALS: [&str; 12] = [
     "containers",
     "an autoscaler",
     "a node pool",
@@ -47,16 +47,16 @@ const GANG_DEADLOCK: &str = "exemption: gangs that are placed one by one may dea
 const LOG_LOST: &str = "exemption: Viewstamped Replication without disks loses its log with a majority";
 
 /// A builder that assembles a random scenario from YAML fragments.
-/*>>ScenarioBuilder*/ struct Draw {
+struct ScenarioBuilder {
     rng: Rng,
-    /*>>is_late_binding*/ is_late: bool,
+    is_late_binding: bool,
     /// The YAML lines under `workload`. `script` and `policies` are analogous, and `sections` holds complete top-level sections.
     workload: String,
     script: String,
     policies: String,
     sections: String,
     /// The time in seconds at which the last fault ends.
-    /*>>faults_end*/ calm: u64,
+    faults_end: u64,
     features: Vec<&'static str>,
     exemptions: Vec<(Cause, &'static str)>,
 }
@@ -68,17 +68,17 @@ macro_rules! line {
     }};
 }
 
-impl Draw {
-    /*>>pick*/ fn one(&mut self, choices: &'static str) -> &'static str {
+impl ScenarioBuilder {
+    fn pick(&mut self, choices: &'static str) -> &'static str {
         one_of(&mut self.rng, choices)
     }
 
-    /*>>pick_policy*/ fn key<F: Family>(&mut self) -> &'static str {
+    fn pick_policy<F: Family>(&mut self) -> &'static str {
         any_policy::<F>(&mut self.rng)
     }
 
     /// Enables `feature` with a probability of 1 in `odds`, and returns whether it did.
-    /*>>maybe_enable*/ fn has(&mut self, feature: &'static str, odds: u64) -> bool {
+    fn maybe_enable(&mut self, feature: &'static str, odds: u64) -> bool {
         let is_enabled = self.rng.below(odds) == 0;
         self.features.extend(is_enabled.then_some(feature));
         is_enabled
@@ -87,13 +87,13 @@ impl Draw {
     /// Picks a control plane and returns its number of nodes.
     fn control(&mut self) -> u64 {
         let Some(trial) = Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize) else { return 0 };
-        let nodes = self.one("3|3|5");
-        let disk = self.one("true|false");
+        let nodes = self.pick("3|3|5");
+        let disk = self.pick("true|false");
         let params = [
             ("nodes", nodes),
             ("disk", disk),
-            ("sync", self.one("0|0|0|1ms")),
-            ("check_quorum", self.one("true|false")),
+            ("sync", self.pick("0|0|0|1ms")),
+            ("check_quorum", self.pick("true|false")),
         ];
         let control = trial.control(&params);
         if control.contains("disk: false") {
@@ -104,28 +104,28 @@ impl Draw {
     }
 
     fn policies(&mut self) {
-        let binding = if self.is_late { "late" } else { "early" };
+        let binding = if self.is_late_binding { "late" } else { "early" };
         line!(
             self.policies,
             "  binding: {binding}\n  queue: {}\n  balance: {}",
-            self.key::<Queue>(),
-            self.key::<Balance>()
+            self.pick_policy::<Queue>(),
+            self.pick_policy::<Balance>()
         );
-        if self.is_late && self.has("a placement rule", 4) {
-            line!(self.policies, "  place: {}", self.key::<Place>());
+        if self.is_late_binding && self.maybe_enable("a placement rule", 4) {
+            line!(self.policies, "  place: {}", self.pick_policy::<Place>());
         }
-        if self.has("a bounded queue", 8) {
-            line!(self.policies, "  queue_limit: {}", self.one("0|2|50"));
+        if self.maybe_enable("a bounded queue", 8) {
+            line!(self.policies, "  queue_limit: {}", self.pick("0|2|50"));
         }
     }
 
     fn workload(&mut self) {
-        let extra_keys = self.one("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
+        let extra_keys = self.pick("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
         line!(
             self.workload,
             "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
         );
-        let (rate, end) = if self.has("20,000 tasks a second", 40) {
+        let (rate, end) = if self.maybe_enable("20,000 tasks a second", 40) {
             (20_000, 2_300)
         } else {
             [(50, 6_000), (50, 6_000), (50, 6_000), (1_000, 2_500)][self.rng.below(4) as usize]
@@ -134,13 +134,13 @@ impl Draw {
             self.workload,
             "  - {{class: burst, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1ms}}, start: 2s, end: {end}ms, keys: {{count: 50}}}}"
         );
-        if self.has("clients", 4) {
-            let [cancel, propagate] = ["true|false"; 2].map(|choices| self.one(choices));
+        if self.maybe_enable("clients", 4) {
+            let [cancel, propagate] = ["true|false"; 2].map(|choices| self.pick(choices));
             line!(self.policies, "  client: {{timeout: 1s, deadline: 5s, cancel: {cancel}, propagate: {propagate}}}");
-            line!(self.policies, "  retry: {}", self.one("none|fixed|full_jitter|hedge"));
-            line!(self.policies, "  guard: [{}]", self.one("|grpc_budget|circuit_breaker|aimd|backpressure|bulkhead"));
-            line!(self.policies, "  admit: [{}]", self.one("|token_bucket|leaky_bucket|codel|queue_length"));
-        } else if self.has("a graph", 6) {
+            line!(self.policies, "  retry: {}", self.pick("none|fixed|full_jitter|hedge"));
+            line!(self.policies, "  guard: [{}]", self.pick("|grpc_budget|circuit_breaker|aimd|backpressure|bulkhead"));
+            line!(self.policies, "  admit: [{}]", self.pick("|token_bucket|leaky_bucket|codel|queue_length"));
+        } else if self.maybe_enable("a graph", 6) {
             let tasks = "{name: a, work: 2s}, {name: b, work: 1s, after: [a]}, {name: c, work: 3s, after: [a]}";
             line!(self.workload, "  - {{class: graph, tasks: [{tasks}, {{name: d, work: 1s, after: [b, c]}}]}}");
         }
@@ -150,14 +150,14 @@ impl Draw {
     fn containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
-        let cpu = self.one(cpus);
-        let start = self.one("0|2s");
+        let cpu = self.pick(cpus);
+        let start = self.pick("0|2s");
         line!(
             self.sections,
             "services: [{{name: web, replicas: 2, requests: {{cpu: {cpu}}}, start: {start}, stop: {start}}}]"
         );
-        if self.is_late || !self.has("an autoscaler", 2) {
-            line!(self.script, "  - {{at: 3s, scale: {{service: web, replicas: {}}}}}", self.one("3|8"));
+        if self.is_late_binding || !self.maybe_enable("an autoscaler", 2) {
+            line!(self.script, "  - {{at: 3s, scale: {{service: web, replicas: {}}}}}", self.pick("3|8"));
             line!(self.script, "  - {{at: 6s, update: {{service: web, image: \"web:2\"}}}}");
             line!(self.script, "  - {{at: 11s, scale: {{service: web, replicas: 1}}}}");
             return;
@@ -166,33 +166,33 @@ impl Draw {
             self.workload,
             "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS}s}}"
         );
-        let metric = self.one("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
+        let metric = self.pick("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
         let scaler = format!("{{service: web, class: web, max: 8, {metric}, every: 2s, down: {{window: 5s}}}}");
         line!(self.sections, "autoscale:\n  services: [{scaler}]");
-        if self.has("a node pool", 2) {
+        if self.maybe_enable("a node pool", 2) {
             line!(self.sections, "  pools: [{{name: more, node: {{cpu: 2}}, max: 2, startup: 3s}}]");
             line!(self.sections, "  nodes: {{unneeded: 3s, delay_after_add: 3s}}");
         }
     }
 
     fn shards(&mut self) {
-        let replicas = self.one("1|2");
-        let partitioner = self.one("rendezvous|jump|ring|ranges|modulo");
+        let replicas = self.pick("1|2");
+        let partitioner = self.pick("rendezvous|jump|ring|ranges|modulo");
         let data = format!("shards: 16, size: 10, rate: 50, replicas: {replicas}, partitioner: {partitioner}");
         line!(self.sections, "data: {{{data}, read_by: [burst]}}");
         line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
     }
 
     fn gangs(&mut self) {
-        let gangs = self.one("backfill|strict|skip|one_by_one");
+        let gangs = self.pick("backfill|strict|skip|one_by_one");
         if gangs == "one_by_one" {
             self.exemptions.push((Cause::GangDeadlock, GANG_DEADLOCK));
         }
-        let [reclaim, speculate] = ["true|false"; 2].map(|choices| self.one(choices));
+        let [reclaim, speculate] = ["true|false"; 2].map(|choices| self.pick(choices));
         line!(self.sections, "batch:\n  gangs: {gangs}\n  reclaim: {reclaim}\n  speculate: {speculate}");
         line!(self.sections, "  late: {{min_age: 2s, every: 1s}}\n  queues: [{{name: a}}, {{name: b}}]\n  jobs:");
         for (job, queue) in ["a", "b", "a"].into_iter().enumerate() {
-            let size = self.one("tasks: 4, gang: 4|tasks: 6, gang: 3|tasks: 2, gang: 2, cpu: 2|tasks: 7");
+            let size = self.pick("tasks: 4, gang: 4|tasks: 6, gang: 3|tasks: 2, gang: 2, cpu: 2|tasks: 7");
             let stages = format!(
                 "{{{size}, service: {{uniform: {{low: 1s, high: 3s}}}}}}, {{tasks: 2, service: {{fixed: 1s}}}}"
             );
@@ -201,9 +201,9 @@ impl Draw {
     }
 
     fn faults(&mut self, controls: u64) {
-        if self.has("a failure detector", 2) || self.features.contains(&"shards") {
-            line!(self.policies, "  detect: {}", self.one(DETECTORS));
-            if self.has("a worker lost for good", 2) {
+        if self.maybe_enable("a failure detector", 2) || self.features.contains(&"shards") {
+            line!(self.policies, "  detect: {}", self.pick(DETECTORS));
+            if self.maybe_enable("a worker lost for good", 2) {
                 line!(self.script, "  - {{at: {ARRIVALS}s, crash: w1}}");
                 line!(
                     self.workload,
@@ -211,44 +211,49 @@ impl Draw {
                 );
             }
         }
-        if self.has("random faults", 2) {
-            line!(self.sections, "faults: {{random: {}, until: 10s}}", self.one(SWARMS));
-        } else if controls > 0 && self.has("an outage", 2) {
-            self.calm = self.calm.max(if self.has("an outage of a minute", 4) { 62 } else { 12 });
+        if self.maybe_enable("random faults", 2) {
+            line!(self.sections, "faults: {{random: {}, until: 10s}}", self.pick(FAULT_RATES));
+        } else if controls > 0 && self.maybe_enable("an outage", 2) {
+            self.faults_end = self.faults_end.max(if self.maybe_enable("an outage of a minute", 4) { 62 } else { 12 });
             let (fault, repair) =
                 [("crash", "restart"), ("pause", "resume"), ("fill_disk", "free_disk"), ("isolate", "heal")]
                     [self.rng.below(4) as usize];
             let first = self.rng.below(controls);
             for node in (0..=controls / 2).map(|offset| format!("n{}", (first + offset) % controls + 1)) {
                 let repair_target = if repair == "heal" { "all" } else { &node };
-                line!(self.script, "  - {{at: 2s, {fault}: {node}}}\n  - {{at: {}s, {repair}: {repair_target}}}", self.calm);
+                line!(
+                    self.script,
+                    "  - {{at: 2s, {fault}: {node}}}\n  - {{at: {}s, {repair}: {repair_target}}}",
+                    self.faults_end
+                );
             }
         }
     }
 
-    /*>>from_seed*/ fn of(seed: u64) -> (Scenario, Self) {
+    fn from_seed(seed: u64) -> (Scenario, Self) {
         let mut rng = Rng::stream(seed, NAME);
         let [workload, script, policies, sections] = [const { String::new() }; 4];
         let is_late_binding = rng.below(2) == 0;
         let faults_end = ARRIVALS + 2;
         let features = Vec::new();
         let exemptions = Vec::new();
-        let mut builder = Self { rng, is_late: is_late_binding, workload, script, policies, sections, calm: faults_end, features, exemptions };
+        let mut builder =
+            Self { rng, is_late_binding, workload, script, policies, sections, faults_end, features, exemptions };
         let controls = builder.control();
         builder.policies();
         builder.workload();
-        if !is_late_binding && builder.has("shards", 4) {
+        if !is_late_binding && builder.maybe_enable("shards", 4) {
             builder.shards();
         }
-        if builder.has("containers", 2) {
+        if builder.maybe_enable("containers", 2) {
             builder.containers();
         }
-        if is_late_binding && builder.has("gangs", 2) {
+        if is_late_binding && builder.maybe_enable("gangs", 2) {
             builder.gangs();
         }
         builder.faults(controls);
-        let network = builder.one(NETWORKS);
-        let Self { workload, script, policies, sections, calm: faults_end, .. } = &builder;
+        let network = builder.pick(NETWORKS);
+        let Self { workload, script, policies, sections, faults_end, .. } = &builder;
         let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };
         let text = format!(
             "version: 1\nseed: {seed}\nuntil: {}s\nnodes: [{{count: 4, cpu: 2}}]\nnetwork: {{{network} bandwidth: 100}}\n\
@@ -258,7 +263,7 @@ impl Draw {
         match Scenario::parse(&text) {
             Ok(scenario) => (scenario, builder),
             // Retry with another seed: some placement rules are incompatible with some queues, and some sources with clients.
-            Err(_) if seed < 1 << 40 => Self::of(seed + (1 << 32)),
+            Err(_) if seed < 1 << 40 => Self::from_seed(seed + (1 << 32)),
             Err(error) => panic!("{error}\n{text}"),
         }
     }
@@ -266,12 +271,12 @@ impl Draw {
 
 /// Returns the scenario for `seed`.
 pub fn scenario(seed: u64) -> Scenario {
-    Draw::of(seed).0
+    ScenarioBuilder::from_seed(seed).0
 }
 
 /// Runs `seed` and returns the coverage goals it reached, or a description of the failure.
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
-    let (scenario, Draw { calm: faults_end, features, exemptions, .. }) = Draw::of(seed);
+    let (scenario, ScenarioBuilder { faults_end, features, exemptions, .. }) = ScenarioBuilder::from_seed(seed);
     let mut world = world(&scenario);
     let mut stuck_for = 0;
     loop {
@@ -279,7 +284,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
         if !world.run_some(until, STEPS_MAX - world.steps(), &mut ()) {
             return Err(format!("{STEPS_MAX} steps until {}", world.now()));
         }
-        if let Some(violation) = world.broken() {
+        if let Some(violation) = world.violation() {
             return Err(format!("broken: {:?}", violation.invariant));
         }
         let has_jobs =
@@ -305,5 +310,5 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 
 /// Runs these seeds on all cores.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-    report(seeds, &SOMETIMES, run, on_seed_done)
+    report(seeds, &COVERAGE_GOALS, run, on_seed_done)
 }

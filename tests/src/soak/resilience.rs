@@ -18,7 +18,7 @@ pub const NAME: &str = "resilience";
 
 const DEADLINE: Duration = Duration::from_millis(1_500);
 /// The time by which all requests have begun and all faults are repaired.
-/*>>FAULTS_END*/ const CALM: Time = Time(10_000_000);
+const FAULTS_END: Time = Time(10_000_000);
 
 const RETRIES: &str = "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
 const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
@@ -105,17 +105,17 @@ script:
 
 /// An event sink that independently tracks open tasks and requests, and records the first inconsistency.
 #[derive(Default)]
-/*>>Auditor*/ struct Books {
+struct Auditor {
     tasks: BTreeSet<TaskId>,
     requests: BTreeMap<RequestId, Time>,
-    /*>>error*/ wrong: Option<String>,
-    /*>>goals_reached*/ happened: BTreeSet<&'static str>,
+    error: Option<String>,
+    goals_reached: BTreeSet<&'static str>,
 }
 
-impl Sink for Books {
+impl Sink for Auditor {
     fn emit(&mut self, event: Event, _: &[Candidate]) {
         if let Some(Incident::RequestFailed { reason, .. }) = event.kind.incident() {
-            self.happened.insert(Failure::ALL[reason as usize].1);
+            self.goals_reached.insert(Failure::ALL[reason as usize].1);
         }
         let is_consistent = match (&event.kind, event.kind.incident()) {
             (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
@@ -131,25 +131,27 @@ impl Sink for Books {
             _ => true,
         };
         if !is_consistent {
-            self.wrong.get_or_insert_with(|| format!("{event:?}"));
+            self.error.get_or_insert_with(|| format!("{event:?}"));
         }
     }
 }
 
-fn run(seed: u64) -> Books {
+fn run(seed: u64) -> Auditor {
     let mut world = world(&scenario(seed));
-    let mut auditor = Books::default();
-    world.run(CALM, &mut auditor);
+    let mut auditor = Auditor::default();
+    world.run(FAULTS_END, &mut auditor);
     loop {
         let view = world.metrics().resilience.expect("the scenario has it");
         let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
         if open.0.is_empty() && open.1.is_empty() && open.2.is_empty() {
-            auditor.happened.extend(view.healing.unwrap_or_default().named().iter().filter(|(_, count)| *count > 0).map(|(name, _)| *name));
+            auditor.goals_reached.extend(
+                view.healing.unwrap_or_default().named().iter().filter(|(_, count)| *count > 0).map(|(name, _)| *name),
+            );
             return auditor;
         }
         if world.now() == world.until() {
-            return Books {
-                wrong: Some(format!("open tasks, requests and attempts without a reply: {open:?}")),
+            return Auditor {
+                error: Some(format!("open tasks, requests and attempts without a reply: {open:?}")),
                 ..auditor
             };
         }
@@ -160,11 +162,11 @@ fn run(seed: u64) -> Books {
 /// Runs these seeds on all cores. Every reason of a failure and every remedy has to occur in some.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     let goals = Failure::ALL.map(|(_, name)| (name, 0)).into_iter().chain(HealingFigures::default().named());
-    let mut report = Report { bad: Vec::new(), happened: goals.collect() };
+    let mut report = Report { failures: Vec::new(), coverage: goals.collect() };
     for (seed, auditor) in each_seed(seeds, run, on_seed_done) {
-        let auditor = auditor.unwrap_or_else(|| Books { wrong: Some("a panic".to_owned()), ..Books::default() });
-        auditor.happened.iter().for_each(|goal| *report.happened.entry(goal).or_default() += 1);
-        report.bad.extend(auditor.wrong.map(|error| format!("seed {seed}: {error}")));
+        let auditor = auditor.unwrap_or_else(|| Auditor { error: Some("a panic".to_owned()), ..Auditor::default() });
+        auditor.goals_reached.iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1);
+        report.failures.extend(auditor.error.map(|error| format!("seed {seed}: {error}")));
     }
     report
 }

@@ -18,16 +18,26 @@ const QUORUM_LOST: &str = "a leader without a quorum stepping down";
 const HIGHER_TERM_SEEN: &str = "a leader overtaken by a higher term";
 const JOINT_ELECTION: &str = "a leader elected in a joint configuration";
 const MEMBERSHIP_REVERTED: &str = "a change of the members taken back";
-const RAFT: [&str; 9] = [SPLIT_VOTE, LOG_TRUNCATED, SNAPSHOT_INSTALLED, COMMIT_HELD_BACK, VOTE_REFUSED, QUORUM_LOST, HIGHER_TERM_SEEN, JOINT_ELECTION, MEMBERSHIP_REVERTED];
+const RAFT: [&str; 9] = [
+    SPLIT_VOTE,
+    LOG_TRUNCATED,
+    SNAPSHOT_INSTALLED,
+    COMMIT_HELD_BACK,
+    VOTE_REFUSED,
+    QUORUM_LOST,
+    HIGHER_TERM_SEEN,
+    JOINT_ELECTION,
+    MEMBERSHIP_REVERTED,
+];
 
-/*>>coverage_goals*/ pub(super) fn sometimes(protocol: &str) -> impl Iterator<Item = &'static str> {
+pub(super) fn coverage_goals(protocol: &str) -> impl Iterator<Item = &'static str> {
     let reasons = profile(protocol).into_iter().flat_map(|profile| profile.reasons).map(|(key, _)| *key);
     SCHEDULER.into_iter().chain(reasons).chain(RAFT.into_iter().filter(move |_| protocol == raft::ENTRY.key))
 }
 
 #[derive(Default)]
-/*>>CoverageTracker*/ pub(super) struct Witness {
-    /*>>goals_reached*/ pub happened: Vec<&'static str>,
+pub(super) struct CoverageTracker {
+    pub goals_reached: Vec<&'static str>,
     /// Whether the most recently adopted membership is a joint configuration.
     joint: bool,
     /// The latest election.
@@ -37,33 +47,34 @@ const RAFT: [&str; 9] = [SPLIT_VOTE, LOG_TRUNCATED, SNAPSHOT_INSTALLED, COMMIT_H
 /// The election of one term.
 #[derive(Default)]
 struct Campaign {
-term: u64,
-candidates: u32,
-won: bool,
+    term: u64,
+    candidates: u32,
+    won: bool,
 }
 
-impl Sink for Witness {
+impl Sink for CoverageTracker {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
         let goal = match &event.kind {
             EventKind::OrderRefused { .. } => Some(STALE_ORDER_REFUSED),
             EventKind::Fenced { .. } => Some(STALE_REPORT_REFUSED),
             EventKind::TookOffice { open: 1.., .. } => Some(OPEN_TASKS_TAKEN_OVER),
             EventKind::Protocol { note } => Some(note.key()),
-            EventKind::Consensus { note } => self.place_of(note),
+            EventKind::Consensus { note } => self.raft_goal(note),
             _ => None,
         };
-        if let Some(goal) = goal.filter(|goal| !self.happened.contains(goal)) {
-            self.happened.push(goal);
+        if let Some(goal) = goal.filter(|goal| !self.goals_reached.contains(goal)) {
+            self.goals_reached.push(goal);
         }
     }
 }
 
-impl Witness {
+impl CoverageTracker {
     /// Updates the election state and returns the goal in [`RAFT`] that `decision` reaches, if any.
-    /*>>raft_goal*/ fn place_of(&mut self, decision: &Why) -> Option<&'static str> {
+    fn raft_goal(&mut self, decision: &Why) -> Option<&'static str> {
         match *decision {
             Why::BecameCandidate { term, .. } if term.0 > self.campaign.term => {
-                let Campaign { candidates, won, .. } = std::mem::replace(&mut self.campaign, Campaign { term: term.0, candidates: 1, won: false });
+                let Campaign { candidates, won, .. } =
+                    std::mem::replace(&mut self.campaign, Campaign { term: term.0, candidates: 1, won: false });
                 (candidates > 1 && !won).then_some(SPLIT_VOTE)
             }
             Why::BecameCandidate { term, .. } => {

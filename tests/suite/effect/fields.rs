@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Shared types that are expanded at every use, because their fields mean something different each time.
-/*>>ALWAYS_EXPANDED*/ const REOPENED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
+const ALWAYS_EXPANDED: [&str; 4] = ["Amounts", "Health", "Pace", "PacePolicy"];
 const SECONDS: [f64; 7] = [0.7, 0.05, 0.12, 3.0, 0.0, 0.004, 40.0];
 const REALS: [f64; 6] = [0.4, 2.0, 0.9, 0.02, 30.0, 0.0];
 const INTEGERS: [i64; 6] = [2, 1, 5, 0, 50, 1_000];
@@ -59,7 +59,7 @@ fn is_within(inner: &str, outer: &str) -> bool {
 
 struct Walk<'a> {
     root: &'a Value,
-    /*>>expanded*/ opened: BTreeSet<&'a str>,
+    expanded: BTreeSet<&'a str>,
     /// The fields still to visit. The walk is breadth-first, so that a type is expanded at its shortest path.
     queue: VecDeque<(Field, &'a Value)>,
 }
@@ -67,7 +67,7 @@ struct Walk<'a> {
 /// Returns all fields of the schema, sorted by path.
 pub fn all() -> Vec<Field> {
     let root = switchyard::scenario::schema();
-    let mut walk = Walk { root: &root, opened: BTreeSet::new(), queue: [(Field::default(), &root)].into() };
+    let mut walk = Walk { root: &root, expanded: BTreeSet::new(), queue: [(Field::default(), &root)].into() };
     let mut by_path = BTreeMap::new();
     while let Some((mut field, schema)) = walk.queue.pop_front() {
         let queued_before = walk.queue.len();
@@ -86,7 +86,7 @@ impl<'a> Walk<'a> {
             let target = &self.root["$defs"][name];
             match name {
                 "Duration" | "Time" => field.values.extend(SECONDS.map(Value::from)),
-                _ if !has_parts(target) || REOPENED.contains(&name) || self.opened.insert(name) => {
+                _ if !has_parts(target) || ALWAYS_EXPANDED.contains(&name) || self.expanded.insert(name) => {
                     self.describe(field, target, false)
                 }
                 _ => field.shared = Some(name.to_owned()),
@@ -128,8 +128,9 @@ fn plain_values(schema: &Value) -> Vec<Value> {
     if let Some(constant) = schema.get("const") {
         return vec![constant.clone()];
     }
-    let has_type =
-        |kind: &str| schema["type"] == kind || schema["type"].as_array().is_some_and(|types| types.contains(&kind.into()));
+    let has_type = |kind: &str| {
+        schema["type"] == kind || schema["type"].as_array().is_some_and(|types| types.contains(&kind.into()))
+    };
     let min = schema["minimum"].as_f64().unwrap_or(f64::MIN);
     let max = schema["maximum"].as_f64().unwrap_or(f64::MAX);
     if has_type("boolean") {

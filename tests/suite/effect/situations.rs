@@ -11,7 +11,7 @@ type Changes = Map<String, Value>;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>Catalog*/ pub struct Book {
+pub struct Catalog {
     base: Value,
     contexts: BTreeMap<String, Changes>,
     /// The paths that are tried in every context.
@@ -40,7 +40,7 @@ struct Situation {
     set: Changes,
 }
 
-impl Book {
+impl Catalog {
     pub fn read() -> Self {
         let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/suite/effect/situations.yaml"));
         switchyard::scenario::from_text(&text.expect("the file is beside this one"))
@@ -51,7 +51,8 @@ impl Book {
     pub fn check_paths(&self, fields: &[Field]) {
         let paths = self.situations.iter().flat_map(|situation| &situation.paths);
         let paths = paths.chain(&self.everywhere).chain(&self.exempt).chain(self.values.keys());
-        let is_known = |path: &String| fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path));
+        let is_known =
+            |path: &String| fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path));
         assert_eq!(paths.filter(|path| !is_known(path)).collect::<Vec<_>>(), [""; 0]);
     }
 
@@ -67,8 +68,10 @@ impl Book {
 
     /// Returns the situations for `field`, with the most specific path first.
     fn situations(&self, field: &Field) -> Vec<&Situation> {
-        let specificity = |situation: &Situation| situation.paths.iter().filter(|path| field.is_within(path)).map(String::len).max();
-        let mut matching: Vec<_> = self.situations.iter().filter(|situation| specificity(situation).is_some()).collect();
+        let specificity =
+            |situation: &Situation| situation.paths.iter().filter(|path| field.is_within(path)).map(String::len).max();
+        let mut matching: Vec<_> =
+            self.situations.iter().filter(|situation| specificity(situation).is_some()).collect();
         matching.sort_by_key(|situation| std::cmp::Reverse(specificity(situation)));
         matching
     }
@@ -78,16 +81,23 @@ impl Book {
         if self.everywhere.iter().any(|path| field.is_within(path)) {
             return self.contexts.keys().map(String::as_str).collect();
         }
-        vec![self.situations(field).first().and_then(|situation| situation.contexts.first()).map_or("early", String::as_str)]
+        vec![
+            self.situations(field)
+                .first()
+                .and_then(|situation| situation.contexts.first())
+                .map_or("early", String::as_str),
+        ]
     }
 
     /// Returns the scenario of `context` with each situation for `field` applied, and finally with none.
     pub fn scenarios(&self, context: &str, field: &Field) -> impl Iterator<Item = Value> {
         let mut situations = self.situations(field);
-        situations.retain(|situation| situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context));
+        situations
+            .retain(|situation| situation.contexts.is_empty() || situation.contexts.iter().any(|name| name == context));
         situations.into_iter().map(Some).chain([None]).map(move |situation| {
-            let situation_changes =
-                situation.into_iter().flat_map(|situation| situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set]));
+            let situation_changes = situation
+                .into_iter()
+                .flat_map(|situation| situation.parts.iter().map(|name| &self.parts[name]).chain([&situation.set]));
             let mut scenario = self.base.clone();
             for (path, value) in [&self.contexts[context]].into_iter().chain(situation_changes).flatten() {
                 set(&mut scenario, &Field { path: path.clone(), ..Field::default() }, Some(value));

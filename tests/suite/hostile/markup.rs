@@ -38,7 +38,7 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
 }
 
 /// Checks that `svg` is well-formed and has no scripts or external resources.
-/*>>check_inert*/ pub fn is_plain(svg: &str) -> Result<(), TestCaseError> {
+pub fn check_inert(svg: &str) -> Result<(), TestCaseError> {
     let document = Document::parse(svg).map_err(|error| TestCaseError::fail(format!("{error}\n{svg}")))?;
     for node in document.descendants().filter(|node| node.is_element()) {
         let tag = node.tag_name().name();
@@ -61,7 +61,7 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
 }
 
 /// The APIs of Yew, web-sys and browsers that turn a string into HTML or a script.
-/*>>FORBIDDEN_APIS*/ const WAYS: [&str; 13] = [
+const FORBIDDEN_APIS: [&str; 13] = [
     "inner_html",
     "innerHTML",
     "outer_html(",
@@ -98,7 +98,7 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
     assert!(files.len() > 80, "few sources were found: {}", files.len());
     for file in files {
         let text = fs::read_to_string(&file).expect("a source in UTF-8");
-        let api = WAYS.iter().find(|api| text.contains(**api));
+        let api = FORBIDDEN_APIS.iter().find(|api| text.contains(**api));
         assert_eq!(api, None, "{}", file.display());
     }
 }

@@ -36,7 +36,7 @@ pub fn hostile() -> impl Strategy<Value = String> {
 }
 
 /// Generates one of the `valid` strings with one to four mutations.
-/*>>mutated_text*/ pub fn changed(valid: Vec<String>) -> impl Strategy<Value = String> {
+pub fn mutated_text(valid: Vec<String>) -> impl Strategy<Value = String> {
     let change = (0..6_u8, any::<Index>(), any::<Index>(), hostile());
     (select(valid), vec(change, 1..5)).prop_map(|(valid, changes)| {
         let mut chars: Vec<char> = valid.chars().collect();
@@ -61,7 +61,7 @@ pub fn hostile() -> impl Strategy<Value = String> {
 }
 
 /// Generates a JSON value that a parser is unlikely to expect.
-/*>>unexpected_value*/ fn odd() -> impl Strategy<Value = Value> {
+fn unexpected_value() -> impl Strategy<Value = Value> {
     let edge_cases = [
         json!(null),
         json!(true),
@@ -84,8 +84,8 @@ pub fn hostile() -> impl Strategy<Value = String> {
 }
 
 /// Generates one of the `valid` JSON documents with one to three values replaced, removed or duplicated.
-/*>>mutated_json*/ pub fn within(valid: Vec<Value>) -> impl Strategy<Value = Value> {
-    (select(valid), vec((0..4_u8, any::<Index>(), odd()), 1..4)).prop_map(|(mut content, changes)| {
+pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
+    (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(|(mut content, changes)| {
         for (kind, position, replacement) in changes {
             let mut position = position.index(count(&content));
             change(&mut content, &mut position, kind, &replacement);
@@ -109,7 +109,9 @@ fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value
         match (kind, &mut *value) {
             (0, _) => return true,
             (1, Value::Array(items)) if !items.is_empty() => items.push(items[0].clone()),
-            (1, Value::Object(fields)) => drop(fields.insert(replacement.as_str().unwrap_or("added").to_owned(), replacement.clone())),
+            (1, Value::Object(fields)) => {
+                drop(fields.insert(replacement.as_str().unwrap_or("added").to_owned(), replacement.clone()))
+            }
             _ => *value = replacement.clone(),
         }
         return false;

@@ -10,7 +10,7 @@ const COUNTING: &str = "SWITCHYARD_GROWTH";
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
 /// The largest allowed cost ratio for a queue ten times as long. A tree search takes a third more steps, and a linear scan ten times as many.
-/*>>MAX_GROWTH_FACTOR*/ const MOST: f64 = 2.5;
+const MAX_GROWTH_FACTOR: f64 = 2.5;
 
 /// A policy whose decisions are counted.
 pub struct Row {
@@ -38,7 +38,7 @@ pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
 }
 
 /// Runs the `decides` test of the caller's module under Valgrind, and asserts that no policy's cost grows too fast. That test must measure the `rows` in order, with `iterations` decisions each.
-/*>>assert_cost_scales*/ pub fn assert_no_bend(family: &str, rows: &[Row], iterations: u64) {
+pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
     if !crate::scope::has_program("valgrind") {
         return;
     }
@@ -65,7 +65,7 @@ pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
     for (row_index, row) in rows.iter().enumerate() {
         let costs: Vec<_> = (1..=sizes.len()).map(|size| read_cost(sizes.len() * row_index + size)).collect();
         println!("{family:8} {:45} {costs:?}", row.policy);
-        if bends(&costs, row.window) {
+        if grows_too_fast(&costs, row.window) {
             failures.push(format!("{}: {costs:?}", row.policy));
         }
     }
@@ -73,15 +73,17 @@ pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
     assert!(failures.is_empty(), "instructions for a decision while {sizes:?} tasks wait: {failures:#?}");
 }
 
-/*>>grows_too_fast*/ fn bends(costs: &[u64], window: u32) -> bool {
+fn grows_too_fast(costs: &[u64], window: u32) -> bool {
     let examined = SIZES.map(|size| f64::from(size.min(window)));
-    (1..costs.len()).any(|size| costs[size] as f64 > costs[size - 1] as f64 * MOST * examined[size] / examined[size - 1])
+    (1..costs.len()).any(|size| {
+        costs[size] as f64 > costs[size - 1] as f64 * MAX_GROWTH_FACTOR * examined[size] / examined[size - 1]
+    })
 }
 
 #[test]
 fn a_cost_may_grow_with_the_logarithm_and_within_its_window() {
-    assert!(!bends(&[1_000, 1_330, 1_670], 1));
-    assert!(bends(&[1_000, 1_500, 6_000], 1));
-    assert!(!bends(&[1_000, 13_000, 13_000], 10_000));
-    assert!(bends(&[1_000, 13_000, 130_000], 10_000));
+    assert!(!grows_too_fast(&[1_000, 1_330, 1_670], 1));
+    assert!(grows_too_fast(&[1_000, 1_500, 6_000], 1));
+    assert!(!grows_too_fast(&[1_000, 13_000, 13_000], 10_000));
+    assert!(grows_too_fast(&[1_000, 13_000, 130_000], 10_000));
 }

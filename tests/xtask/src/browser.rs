@@ -19,7 +19,7 @@ use crate::step::{on_path, output_of, run, step};
 const BROWSERS: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 const BROWSER_MAC: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 /// The time that a driver may take to close its browsers.
-/*>>SHUTDOWN_TIMEOUT*/ const PATIENCE: Duration = Duration::from_secs(5);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 const CAPABILITIES: &str = include_str!("../../webdriver.json");
 
 /// A browser and the WebDriver server that controls it.
@@ -47,7 +47,7 @@ impl Browser {
         if Self::find().is_none() {
             install()?;
         }
-        let browser = Self::find().context(advice())?;
+        let browser = Self::find().context(install_instructions())?;
         let versions = [&browser.chrome, &browser.driver].map(|program| {
             let output = output_of(program, &["--version"]);
             output.with_context(|| format!("{} does not start", program.display()))
@@ -78,7 +78,8 @@ impl Browser {
 
     /// Returns the WebDriver capabilities to request for a session.
     pub fn capabilities(&self) -> Map<String, Value> {
-        let mut capabilities: Map<_, _> = serde_json::from_str(CAPABILITIES).expect("tests/webdriver.json is a JSON object");
+        let mut capabilities: Map<_, _> =
+            serde_json::from_str(CAPABILITIES).expect("tests/webdriver.json is a JSON object");
         capabilities["goog:chromeOptions"]["binary"] = json!(self.chrome.to_string_lossy());
         capabilities
     }
@@ -111,10 +112,10 @@ impl Driver {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    /*>>request_shutdown*/ fn ask_to_end(&self) -> std::io::Result<()> {
+    fn request_shutdown(&self) -> std::io::Result<()> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
         stream.write_all(b"GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
-        stream.set_read_timeout(Some(PATIENCE))?;
+        stream.set_read_timeout(Some(SHUTDOWN_TIMEOUT))?;
         stream.read_to_end(&mut Vec::new()).map(drop)
     }
 }
@@ -122,8 +123,8 @@ impl Driver {
 impl Drop for Driver {
     fn drop(&mut self) {
         // A graceful shutdown closes the driver's browsers, whereas killing it leaves them running.
-        if self.ask_to_end().is_ok() {
-            let deadline = Instant::now() + PATIENCE;
+        if self.request_shutdown().is_ok() {
+            let deadline = Instant::now() + SHUTDOWN_TIMEOUT;
             while matches!(self.process.try_wait(), Ok(None)) && Instant::now() < deadline {
                 thread::sleep(Duration::from_millis(10));
             }
@@ -136,9 +137,9 @@ impl Drop for Driver {
 
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
-    let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else { bail!(advice()) };
+    let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else { bail!(install_instructions()) };
     // Install only as root, as in a container. On a personal machine, the user decides what is installed.
-    ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), advice());
+    ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), install_instructions());
     let apt = |arguments: &[&str]| {
         run(Command::new("apt-get").env("DEBIAN_FRONTEND", "noninteractive").arg("-qq").args(arguments))
     };
@@ -160,7 +161,7 @@ fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     })
 }
 
-/*>>install_instructions*/ fn advice() -> String {
+fn install_instructions() -> String {
     let path = std::env::var_os("PATH").unwrap_or_default();
     format!(
         "the browser tests need Chrome or Chromium and the chromedriver of the same version.

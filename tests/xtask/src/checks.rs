@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last `lines` lines of the report.
-    /*>>report_tail*/ fn ending(script: &str, lines: usize) -> (bool, Vec<String>) {
+    fn report_tail(script: &str, lines: usize) -> (bool, Vec<String>) {
         let mut checks = Checks { root: Path::new("."), is_all: false, report: Report::begin() };
         let mut command = Command::new("sh");
         command.args(["-c", script]);
@@ -108,15 +108,15 @@ mod tests {
 
     #[test]
     fn a_failure_counts_once_whether_it_names_a_test_or_not() {
-        let named = ending("echo 'test result: FAILED. 5 passed; 1 failed'; exit 1", 2);
+        let named = report_tail("echo 'test result: FAILED. 5 passed; 1 failed'; exit 1", 2);
         assert_eq!(named, (false, vec!["failed: tests".to_owned(), "5 passed, 1 failed".to_owned()]));
-        assert_eq!(ending("exit 1", 1), (false, vec!["0 passed, 1 failed".to_owned()]));
+        assert_eq!(report_tail("exit 1", 1), (false, vec!["0 passed, 1 failed".to_owned()]));
     }
 
     #[test]
     fn a_test_whose_program_is_missing_is_named_and_has_not_passed() {
         let skip = "echo 'skipped: a::b: Node is missing' >&2";
-        let (is_green, lines) = ending(&format!("{skip}; {skip}; echo 'test result: ok. 5 passed; 0 failed'"), 2);
+        let (is_green, lines) = report_tail(&format!("{skip}; {skip}; echo 'test result: ok. 5 passed; 0 failed'"), 2);
         assert!(is_green);
         assert_eq!(lines, ["skipped: a::b: Node is missing", "4 passed, 0 failed, 1 skipped"]);
     }

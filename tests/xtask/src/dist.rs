@@ -124,8 +124,10 @@ impl Release<'_> {
 
     /// Copies the site to the staging folder, without the tests' screenshots.
     fn stage_site(&self, prebuilt: Option<&Path>) -> Result<PathBuf> {
-        let built = prebuilt
-            .map_or_else(|| site::build(self.root, self.profile).map(|()| site::dist(self.root)), |path| Ok(path.into()))?;
+        let built = prebuilt.map_or_else(
+            || site::build(self.root, self.profile).map(|()| site::dist(self.root)),
+            |path| Ok(path.into()),
+        )?;
         let manifest = fs::read_to_string(built.join("module/package.json"))
             .with_context(|| format!("{} is not the whole site", built.display()))?;
         let version = &serde_json::from_str::<serde_json::Value>(&manifest)?["version"];

@@ -11,13 +11,13 @@ use std::{
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::{files::files, programs::Program, tools::WASM, workspace::ask_cargo};
+use crate::{files::files, programs::Program, tools::WASM, workspace::cargo_output};
 
 const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// The name of the file with the licences of the dependencies.
 pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
 /// Name prefixes of licence files and of folders that contain them.
-/*>>LICENCE_PREFIXES*/ const NAMES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
+const LICENCE_PREFIXES: [&str; 6] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 const INTRODUCTION: &str = "Software of others in Switchyard
 
 The Rust standard library: MIT OR Apache-2.0, by the Rust Project Developers.
@@ -50,10 +50,10 @@ pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Resul
 /// Returns the third-party notices for the packages that the cargo arguments in `selection` choose.
 fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     let tree = ["tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", "--target", target];
-    let tree = ask_cargo(root, &[&tree, selection].concat())?;
+    let tree = cargo_output(root, &[&tree, selection].concat())?;
     let linked: BTreeSet<_> = tree.lines().map(|line| line.split(' ').take(2).collect::<Vec<_>>().join(" ")).collect();
     let metadata = ["metadata", "--locked", "--all-features", "--format-version", "1", "--filter-platform", target];
-    let metadata: Value = serde_json::from_str(&ask_cargo(root, &metadata)?)?;
+    let metadata: Value = serde_json::from_str(&cargo_output(root, &metadata)?)?;
     let mut text = [INTRODUCTION, if target.ends_with("linux-gnu") { GLIBC } else { "" }, "\n"].concat();
     let mut users = BTreeMap::<String, Vec<String>>::new();
     for package in metadata["packages"].as_array().context("cargo lists packages")? {
@@ -85,8 +85,12 @@ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
 /// Returns the licence files at any depth below `folder`, since vendored code such as a C library has its licence in its own folder.
 fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let is_licence = |file: &PathBuf| {
-        let mut names = file.strip_prefix(folder).unwrap_or(file).iter().map(|component| component.to_string_lossy().to_uppercase());
-        names.any(|name| NAMES.iter().any(|prefix| name.starts_with(prefix)))
+        let mut names = file
+            .strip_prefix(folder)
+            .unwrap_or(file)
+            .iter()
+            .map(|component| component.to_string_lossy().to_uppercase());
+        names.any(|name| LICENCE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)))
     };
     Ok(files(folder)?.into_iter().filter(is_licence).collect())
 }

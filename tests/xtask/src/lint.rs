@@ -47,7 +47,10 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
 
 fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
     checks.check(&format!("formatting, {description}"), checks.cargo(&[&["fmt", "--check"], fmt_arguments]));
-    checks.check(&format!("clippy, {description}"), checks.cargo(&[&["clippy", "--all-targets"], clippy_arguments, &DENY_WARNINGS]));
+    checks.check(
+        &format!("clippy, {description}"),
+        checks.cargo(&[&["clippy", "--all-targets"], clippy_arguments, &DENY_WARNINGS]),
+    );
 }
 
 /// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with `--all`. The others differ between the two targets only in a few lines.

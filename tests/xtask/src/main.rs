@@ -123,7 +123,7 @@ enum Part {
 }
 
 fn main() -> ExitCode {
-    match obey(Arguments::parse().command) {
+    match run_task(Arguments::parse().command) {
         Ok(code) => code,
         Err(error) => {
             eprintln!("error: {error:#}");
@@ -132,7 +132,7 @@ fn main() -> ExitCode {
     }
 }
 
-/*>>run_task*/ fn obey(task: Task) -> Result<ExitCode> {
+fn run_task(task: Task) -> Result<ExitCode> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("xtask lies in tests/xtask")?;
     match task {
         Task::Serve { port, no_open, debug } => serve(root, port, !no_open, debug)?,
@@ -151,26 +151,26 @@ fn main() -> ExitCode {
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
         Task::Api { checkout } => print!("{}", api::program(checkout.as_deref().unwrap_or(root))?),
-        Task::Lint { name, all } => return Ok(verdict(lint(root, name.as_deref(), all))),
-        Task::Test { name: Some(name), .. } => return Ok(verdict(test::one_crate(root, &name))),
+        Task::Lint { name, all } => return Ok(exit_code(lint(root, name.as_deref(), all))),
+        Task::Test { name: Some(name), .. } => return Ok(exit_code(test::one_crate(root, &name))),
         Task::Test { name: None, all, only, native_only } => {
             let parts = if native_only {
                 &[test::Part::Native]
             } else if !all {
-                &test::USUAL[..]
+                &test::DEFAULT_PARTS[..]
             } else if only.is_empty() {
                 test::Part::value_variants()
             } else {
                 &only
             };
-            return Ok(verdict(test::test(root, parts, all)));
+            return Ok(exit_code(test::test(root, parts, all)));
         }
     }
     Ok(ExitCode::SUCCESS)
 }
 
 /// Returns the exit code without printing anything: failures are already reported, and the totals must be the last line.
-/*>>exit_code*/ fn verdict(is_green: bool) -> ExitCode {
+fn exit_code(is_green: bool) -> ExitCode {
     if is_green { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 

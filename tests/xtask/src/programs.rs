@@ -82,7 +82,7 @@ impl Program {
 }
 
 /// File name suffix of the interpreter of scripted policies. The prefix is that of the program that loads it.
-/*>>INTERPRETER_SUFFIX*/ pub const SCRIPT: &str = "_script.wasm";
+pub const INTERPRETER_SUFFIX: &str = "_script.wasm";
 
 /// The profiles in `Cargo.toml`.
 const DEV: &str = "wasm-dev";
@@ -145,7 +145,7 @@ pub fn target(root: &Path) -> PathBuf {
 }
 
 /// Returns the local folders that would appear in panic messages, each with its replacement.
-/*>>path_remappings*/ pub fn renamed(root: &Path) -> Result<Vec<(String, &'static str)>> {
+pub fn path_remappings(root: &Path) -> Result<Vec<(String, &'static str)>> {
     let cargo_home = cargo_home()?;
     let mut folders = vec![(root.to_owned(), "switchyard"), (cargo_home.clone(), "cargo")];
     // The last matching prefix wins, so the registry's long folder names come last.
@@ -161,8 +161,13 @@ pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))
     })?;
-    let remappings = renamed(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
-    let flags: Vec<_> =
-        (!existing.is_empty()).then_some(existing).into_iter().chain(remappings).chain(extra.map(str::to_owned)).collect();
+    let remappings =
+        path_remappings(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
+    let flags: Vec<_> = (!existing.is_empty())
+        .then_some(existing)
+        .into_iter()
+        .chain(remappings)
+        .chain(extra.map(str::to_owned))
+        .collect();
     Ok(flags.join(SEPARATOR))
 }

@@ -40,7 +40,7 @@ impl Report {
 
     /// Processes a line of a test runner's standard output.
     pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
-        self.counts += Summary::of_line(line).unwrap_or_default();
+        self.counts += Summary::from_line(line).unwrap_or_default();
         self.deferred += usize::from(line.ends_with(DEFERRED));
         self.times.extend(stopwatch.read(line, Instant::now()));
     }
@@ -85,7 +85,7 @@ impl Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{:>12}  {:>12}  step", "began after", "took")?;
-        for step in step::taken() {
+        for step in step::timings() {
             writeln!(
                 f,
                 "{:>12}  {:>12}  {}",

@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::{
     programs::Profile,
-    server::{COMING, Server},
+    server::{BUILD_STATUS_FILE, Server},
     site::{self, Site, dist, publish},
     sources,
 };
@@ -20,7 +20,7 @@ use crate::{
 /// The script that shows the build's progress on the playground.
 const SCRIPT: &str = include_str!("serve/coming.js");
 /// The interval at which the sources are checked for changes.
-/*>>POLL_INTERVAL*/ const PAUSE: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Serves the site locally until the process is ended. With `watch`, each change of the sources rebuilds the playground, and the rest of the site is not built.
 ///
@@ -31,37 +31,37 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     // Start the server first, so that a busy port is reported before a long build.
     let server = Server::start(&dist, port)?;
     let address = server.address();
-    let source_hash = sources::state(root, sources::SITE)?;
+    let source_hash = sources::source_hash(root, sources::SITE)?;
     let built_from = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
     if !watch && built_from == source_hash && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         show(&address, open);
         park();
     }
-    let status = Coming { file: dist.join(COMING), watch };
+    let status = BuildStatus { file: dist.join(BUILD_STATUS_FILE), watch };
     if dist.exists() {
         fs::remove_dir_all(&dist)?;
     }
     fs::create_dir_all(&dist)?;
-    status.tell(0, true)?;
+    status.write(0, true)?;
     write_playground(root, Site::write_page)?;
-    status.tell(1, true)?;
+    status.write(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
     show(&format!("{address}play/"), open);
     if watch {
         println!(
             "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
         );
-        follow(root, &status);
+        watch_and_rebuild(root, &status);
     }
     println!("Next come its worker and its interpreter, the lessons, the laboratory and the ES module.");
     match site::build(root, Profile::Dev) {
         Ok(()) => {
-            status.tell(2, false)?;
+            status.write(2, false)?;
             println!("\nAll of Switchyard is at {address} (Ctrl-C stops it)");
         }
         Err(error) => {
-            status.tell(1, false)?;
+            status.write(1, false)?;
             println!("\nerror: {error:#}\nWhat was made before stays at {address}play/ (Ctrl-C stops it)");
         }
     }
@@ -92,30 +92,35 @@ fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
 }
 
 /// Builds all programs, and rebuilds them after each change of the sources.
-/*>>watch_and_rebuild*/ fn follow(root: &Path, status: &Coming) -> ! {
+fn watch_and_rebuild(root: &Path, status: &BuildStatus) -> ! {
     let mut version = 1;
     let mut last_hash = String::new();
     loop {
-        thread::sleep(PAUSE);
+        thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
-        let Some(hash) = sources::state(root, sources::SITE).ok().filter(|hash| *hash != last_hash) else { continue };
+        let Some(hash) = sources::source_hash(root, sources::SITE).ok().filter(|hash| *hash != last_hash) else {
+            continue;
+        };
         version += 1;
         last_hash = hash;
-        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| status.tell(version, false)) {
+        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| status.write(version, false)) {
             println!("{error:#}");
         }
     }
 }
 
 /// The file that reports the build's progress to the playground and the server.
-/*>>BuildStatus*/ struct Coming {
+struct BuildStatus {
     file: PathBuf,
     watch: bool,
 }
 
-impl Coming {
+impl BuildStatus {
     /// Writes the status. `version` counts the builds of the playground, and `has_more_pages` is whether pages are still being built.
-    /*>>write*/ fn tell(&self, version: u32, has_more_pages: bool) -> Result<()> {
-        Ok(fs::write(&self.file, json!({ "version": version, "more": has_more_pages, "watch": self.watch }).to_string())?)
+    fn write(&self, version: u32, has_more_pages: bool) -> Result<()> {
+        Ok(fs::write(
+            &self.file,
+            json!({ "version": version, "more": has_more_pages, "watch": self.watch }).to_string(),
+        )?)
     }
 }

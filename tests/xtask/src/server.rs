@@ -8,17 +8,17 @@ use anyhow::Result;
 use switchyard_serve::{Reply, Target, site_file, uncached_site_file};
 pub use switchyard_serve::{SITE_HEADERS, listen};
 
-use relay::Cable;
+use relay::Relay;
 
 /// The file that records whether pages are still being built; [`crate::serve`] writes it.
-/*>>BUILD_STATUS_FILE*/ pub const COMING: &str = "coming.json";
+pub const BUILD_STATUS_FILE: &str = "coming.json";
 /// The page shown in place of one that is still being built.
-/*>>PLACEHOLDER_PAGE*/ const WAIT: &str = include_str!("server/coming.html");
+const PLACEHOLDER_PAGE: &str = include_str!("server/coming.html");
 
 /// A running server of a folder. It stops when it is dropped.
 pub struct Server {
     /// A relay in front of a server that imitates a static host, so that tests can take it offline.
-    /*>>relay*/ cable: Option<Cable>,
+    relay: Option<Relay>,
     http: switchyard_serve::Server,
 }
 
@@ -28,46 +28,51 @@ impl Server {
     /// # Errors
     /// Returns an error if the port is taken.
     pub fn start(folder: &Path, port: u16) -> Result<Self> {
-        Self::with(folder, port, file_or_wait)
+        Self::with_handler(folder, port, file_or_placeholder)
     }
 
     /// Serves `folder` as a static host does, with the site's own service worker, which caches the site in the browser.
     ///
     /// # Errors
     /// Returns an error if the port is taken.
-    /*>>static_host*/ pub fn hosting(folder: &Path, port: u16) -> Result<Self> {
-        Self::with(folder, 0, site_file)?.behind_cable(port)
+    pub fn static_host(folder: &Path, port: u16) -> Result<Self> {
+        Self::with_handler(folder, 0, site_file)?.behind_relay(port)
     }
 
     /// Serves `folder` as Netlify and Cloudflare Pages do, which redirect to URLs without `index.html` and `.html`.
     ///
     /// # Errors
     /// Returns an error if the port is taken.
-    /*>>with_clean_urls*/ pub fn shortening(folder: &Path, port: u16) -> Result<Self> {
-        Self::with(folder, 0, file_by_short_address)?.behind_cable(port)
+    pub fn with_clean_urls(folder: &Path, port: u16) -> Result<Self> {
+        Self::with_handler(folder, 0, file_by_short_address)?.behind_relay(port)
     }
 
     /// Returns the URL of the site.
     pub fn address(&self) -> String {
-        format!("http://127.0.0.1:{}/", self.cable.as_ref().map_or(self.http.port(), |relay| relay.port))
+        format!("http://127.0.0.1:{}/", self.relay.as_ref().map_or(self.http.port(), |relay| relay.port))
     }
 
-    /*>>with_handler*/ fn with(folder: &Path, port: u16, handler: fn(&Path, &Target) -> Reply) -> Result<Self> {
+    fn with_handler(folder: &Path, port: u16, handler: fn(&Path, &Target) -> Reply) -> Result<Self> {
         let folder = folder.to_owned();
         let http = switchyard_serve::Server::start(listen(port)?, move |target| handler(&folder, target))?;
-        Ok(Self { cable: None, http })
+        Ok(Self { relay: None, http })
     }
 
-    /*>>behind_relay*/ fn behind_cable(self, port: u16) -> Result<Self> {
-        Ok(Self { cable: Some(Cable::lay(port, self.http.port())?), ..self })
+    fn behind_relay(self, port: u16) -> Result<Self> {
+        Ok(Self { relay: Some(Relay::start(port, self.http.port())?), ..self })
     }
 }
 
-/*>>file_or_placeholder*/ fn file_or_wait(folder: &Path, target: &Target) -> Reply {
+fn file_or_placeholder(folder: &Path, target: &Target) -> Reply {
     let reply = uncached_site_file(folder, target);
     let is_page = Path::new(target.path).extension().is_none_or(|extension| extension == "html");
-    let has_more_pages = || fs::read_to_string(folder.join(COMING)).is_ok_and(|status| status.contains("\"more\":true"));
-    if reply.is_missing() && is_page && has_more_pages() { Reply::text("coming.html", WAIT).with_status(503) } else { reply }
+    let has_more_pages =
+        || fs::read_to_string(folder.join(BUILD_STATUS_FILE)).is_ok_and(|status| status.contains("\"more\":true"));
+    if reply.is_missing() && is_page && has_more_pages() {
+        Reply::text("coming.html", PLACEHOLDER_PAGE).with_status(503)
+    } else {
+        reply
+    }
 }
 
 fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
@@ -98,7 +103,7 @@ mod tests {
 
     #[test]
     fn a_host_that_is_dropped_closes_the_connections_that_a_browser_keeps() -> Result<()> {
-        let server = Server::hosting(Path::new(env!("CARGO_MANIFEST_DIR")), 0)?;
+        let server = Server::static_host(Path::new(env!("CARGO_MANIFEST_DIR")), 0)?;
         let mut stream = TcpStream::connect(server.address().trim_start_matches("http://").trim_end_matches('/'))?;
         stream.set_read_timeout(Some(Duration::from_secs(20)))?;
         stream.write_all(b"HEAD /Cargo.toml HTTP/1.1\r\nHost: localhost\r\n\r\n")?;

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 
 use crate::{
     files::files,
-    programs::{Profile, Program, SCRIPT, compile, tool},
+    programs::{INTERPRETER_SUFFIX, Profile, Program, compile, tool},
     sources,
     step::{run, step},
     tools,
@@ -53,7 +53,7 @@ impl Site {
     /// Returns an error if the wasm target is unavailable or the folder cannot be emptied.
     pub fn begin(root: &Path, folder: &Path, profile: Profile) -> Result<Self> {
         tools::add_wasm_target(root)?;
-        forget(root)?;
+        remove_stamp(root)?;
         if folder.exists() {
             fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
         }
@@ -66,7 +66,7 @@ impl Site {
     /// # Errors
     /// Returns an error if the program does not compile.
     pub fn write_page(&self) -> Result<()> {
-        let bundler = self.beside_wasm(&[Program::Page], || tool(&self.root, BUNDLER))?;
+        let bundler = self.while_compiling_wasm(&[Program::Page], || tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "page")
     }
 
@@ -75,7 +75,7 @@ impl Site {
     /// # Errors
     /// Returns an error if a program does not compile.
     pub fn write_programs(&self) -> Result<()> {
-        let bundler = self.beside_wasm(&Program::ALL, || tool(&self.root, BUNDLER))?;
+        let bundler = self.while_compiling_wasm(&Program::ALL, || tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "programs")
     }
 
@@ -84,7 +84,7 @@ impl Site {
     /// # Errors
     /// Returns an error if a program does not compile or a checked claim in the books is false.
     pub fn write_all(&self) -> Result<()> {
-        let bundler = self.beside_wasm(&Program::ALL, || {
+        let bundler = self.while_compiling_wasm(&Program::ALL, || {
             let bundler = tool(&self.root, BUNDLER)?;
             let mut books = Command::new(tool(&self.root, GENERATOR)?);
             books.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
@@ -94,7 +94,7 @@ impl Site {
     }
 
     /// Runs `native` while compiling `programs` to wasm, since each alone leaves a core idle at times.
-    /*>>while_compiling_wasm*/ fn beside_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
+    fn while_compiling_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
         thread::scope(|threads| {
             let wasm = threads.spawn(|| compile(&self.root, self.profile, programs));
             let result = native();
@@ -113,7 +113,7 @@ impl Site {
 /// # Errors
 /// Returns an error if a part of the site cannot be built.
 pub fn build(root: &Path, profile: Profile) -> Result<()> {
-    let source_hash = sources::state(root, sources::SITE)?;
+    let source_hash = sources::source_hash(root, sources::SITE)?;
     let site = Site::begin(root, &root.join("target/build"), profile)?;
     site.write_all()?;
     publish(&site.folder, &dist(root))?;
@@ -159,7 +159,7 @@ fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
 }
 
 /// Removes the source hash of `dist/`, whose contents are about to change.
-/*>>remove_stamp*/ fn forget(root: &Path) -> Result<()> {
+fn remove_stamp(root: &Path) -> Result<()> {
     let stamp = sources::stamp(root);
     if stamp.exists() { Ok(fs::remove_file(stamp)?) } else { Ok(()) }
 }
@@ -170,9 +170,9 @@ fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
 /// Returns an error if the module does not compile.
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
-    forget(root)?;
+    remove_stamp(root)?;
     let site = Site { root: root.to_owned(), folder: dist(root), profile };
-    let bundler = site.beside_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
+    let bundler = site.while_compiling_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
     site.bundle(&bundler, "module")?;
     println!("\nThe module is in {}", site.folder.join("module").display());
     Ok(())
@@ -184,7 +184,7 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 /// Returns an error if the interpreter does not compile.
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
     compile(root, Profile::Release, &[Program::Interpreter])?;
-    let name = format!("{}{SCRIPT}", Program::Engine.package());
+    let name = format!("{}{INTERPRETER_SUFFIX}", Program::Engine.package());
     Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name)).map(drop)?)
 }
 

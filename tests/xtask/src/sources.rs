@@ -20,7 +20,7 @@ const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
 ///
 /// # Errors
 /// Returns an error if a file cannot be read.
-/*>>source_hash*/ pub fn state(root: &Path, paths: &[&str]) -> Result<String> {
+pub fn source_hash(root: &Path, paths: &[&str]) -> Result<String> {
     let mut contents = Vec::new();
     for relative_path in paths {
         let path = root.join(relative_path);
@@ -65,19 +65,19 @@ mod tests {
         fs::create_dir_all(root.join("a/b"))?;
         fs::write(root.join("a/b/c"), "1")?;
         fs::write(root.join("d"), "1")?;
-        let before = state(&root, &["a", "d"])?;
-        assert_eq!(state(&root, &["a", "d"])?, before);
+        let before = source_hash(&root, &["a", "d"])?;
+        assert_eq!(source_hash(&root, &["a", "d"])?, before);
         fs::write(root.join("a/b/c"), "2")?;
-        assert_ne!(state(&root, &["a", "d"])?, before);
+        assert_ne!(source_hash(&root, &["a", "d"])?, before);
         fs::rename(root.join("a/b/c"), root.join("a/c"))?;
         fs::write(root.join("a/c"), "1")?;
-        assert_ne!(state(&root, &["a", "d"])?, before);
+        assert_ne!(source_hash(&root, &["a", "d"])?, before);
         fs::write(root.join("a/Cargo.toml"), "")?;
-        let before = state(&root, &["a"])?;
+        let before = source_hash(&root, &["a"])?;
         fs::create_dir_all(root.join("a/tests"))?;
         fs::write(root.join("a/tests/e"), "1")?;
-        assert_eq!(state(&root, &["a"])?, before, "a crate's tests are in no program");
-        assert!(state(&root, &["e"]).is_err());
+        assert_eq!(source_hash(&root, &["a"])?, before, "a crate's tests are in no program");
+        assert!(source_hash(&root, &["e"]).is_err());
         Ok(fs::remove_dir_all(root)?)
     }
 }

@@ -24,11 +24,11 @@ pub struct StepTiming {
 }
 
 /// The timings of finished steps. The list is global because steps run on several threads and deep within a build.
-/*>>TIMINGS*/ static TAKEN: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
+static TIMINGS: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
 
 /// Returns the finished steps of this process, in the order in which they began.
-/*>>timings*/ pub fn taken() -> Vec<StepTiming> {
-    let mut timings = TAKEN.lock().expect("no holder panics").clone();
+pub fn timings() -> Vec<StepTiming> {
+    let mut timings = TIMINGS.lock().expect("no holder panics").clone();
     timings.sort_by_key(|step| step.start);
     timings
 }
@@ -41,7 +41,7 @@ pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T>
     let status = if outcome.is_ok() { "done in" } else { "failed after" };
     let took = start.elapsed();
     println!("==> {status} {}: {}", format_duration(took), title(description));
-    TAKEN.lock().expect("no holder panics").push(StepTiming { title: title(description).to_owned(), start, took });
+    TIMINGS.lock().expect("no holder panics").push(StepTiming { title: title(description).to_owned(), start, took });
     outcome
 }
 
@@ -52,8 +52,9 @@ pub fn title(description: &str) -> &str {
 
 /// Runs a program to its end; its output goes to the terminal.
 pub fn run(command: &mut Command) -> Result<()> {
-    let status = command.stdin(Stdio::null()).status().with_context(|| format!("cannot start `{}`", shown(command)))?;
-    ensure!(status.success(), "`{}` ended with {status}", shown(command));
+    let status =
+        command.stdin(Stdio::null()).status().with_context(|| format!("cannot start `{}`", command_line(command)))?;
+    ensure!(status.success(), "`{}` ended with {status}", command_line(command));
     Ok(())
 }
 
@@ -68,7 +69,7 @@ pub fn run_watched(
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
-        .with_context(|| format!("cannot start `{}`", shown(command)))?;
+        .with_context(|| format!("cannot start `{}`", command_line(command)))?;
     let (output, error) = child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
     thread::scope(|scope| {
         scope.spawn(|| {
@@ -83,7 +84,7 @@ pub fn run_watched(
         }
     });
     let status = child.wait()?;
-    ensure!(status.success(), "`{}` ended with {status}", shown(command));
+    ensure!(status.success(), "`{}` ended with {status}", command_line(command));
     Ok(())
 }
 
@@ -107,7 +108,7 @@ pub fn on_path(name: &str) -> Option<PathBuf> {
         .find(|file| file.is_file())
 }
 
-/*>>command_line*/ fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let parts = std::iter::once(command.get_program()).chain(command.get_args());
     parts.map(|part| part.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }

@@ -15,7 +15,7 @@ pub struct Summary {
 
 impl Summary {
     /// Parses a runner's closing line: `test result: ok. 3 passed; 0 failed; 1 ignored; ...`. Returns `None` for other lines.
-    /*>>from_line*/ pub fn of_line(line: &str) -> Option<Self> {
+    pub fn from_line(line: &str) -> Option<Self> {
         let counts = line.trim_start().strip_prefix("test result: ")?;
         let words: Vec<_> = counts.split([' ', ';', '.']).filter(|word| !word.is_empty()).collect();
         let count = |name: &str| {
@@ -61,7 +61,7 @@ mod tests {
         ];
         for (line, expected) in cases {
             let expected = expected.map(|(passed, failed, skipped)| Summary { passed, failed, skipped });
-            assert_eq!(Summary::of_line(line), expected, "{line}");
+            assert_eq!(Summary::from_line(line), expected, "{line}");
         }
     }
 

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
-/*>>INSTRUCTION_COUNT_TESTS*/ const COUNTED: &str = "growth::no_cost_bends_upwards";
+const INSTRUCTION_COUNT_TESTS: &str = "growth::no_cost_bends_upwards";
 /// The long soak tests as `(number of seeds, name)`. `None` runs each protocol; a named soak draws its own.
 const SOAKS: [(&str, Option<&str>); 4] =
     [("20000", None), ("20000", Some("laws")), ("20000", Some("resilience")), ("3000", Some("progress"))];
@@ -41,13 +41,13 @@ pub enum Part {
 }
 
 /// The parts that run without `--all`.
-/*>>DEFAULT_PARTS*/ pub const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
+pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 
 /// Runs the tests of one crate natively. Returns whether all passed.
 pub fn one_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
         let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
-        tests.args(Workspace::read(root)?.named(name)?.selection()).args(["--", "--skip", COUNTED]);
+        tests.args(Workspace::read(root)?.named(name)?.selection()).args(["--", "--skip", INSTRUCTION_COUNT_TESTS]);
         checks.tests("tests", tests, stopwatch::threads());
         Ok(())
     })
@@ -123,37 +123,37 @@ fn in_chrome(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
     let all = checks.is_all;
     let tests = checks.step("the runner of tests in wasm", || {
-        let mut tests = if all { all_of_the_core(root)? } else { hosts(root)? };
+        let mut tests = if all { all_wasm_tests_command(root)? } else { hosts_test_command(root)? };
         browser.host_wasm(root, &mut tests).map(|()| tests)
     });
     tests.into_iter().for_each(|tests| checks.tests("tests in wasm", tests, 1));
 }
 
 fn in_firefox(checks: &mut Checks) {
-    /*>>DESCRIPTION*/ const WHAT: &str = "tests in wasm, in Firefox";
-    let Some(driver) = on_path("geckodriver") else { return checks.missing(WHAT, "geckodriver") };
+    const DESCRIPTION: &str = "tests in wasm, in Firefox";
+    let Some(driver) = on_path("geckodriver") else { return checks.missing(DESCRIPTION, "geckodriver") };
     let root = checks.root;
-    let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts(root)) else { return };
+    let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts_test_command(root)) else { return };
     tests.env("GECKODRIVER", driver).env_remove("CHROMEDRIVER").env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
-    checks.tests(WHAT, tests, 1);
+    checks.tests(DESCRIPTION, tests, 1);
 }
 
 /// Builds the command for the `hosts` tests in wasm. They use the core as a library, and so share its compilation with the site.
-/*>>hosts_test_command*/ fn hosts(root: &Path) -> Result<Command> {
-    let mut tests = in_wasm(root)?;
+fn hosts_test_command(root: &Path) -> Result<Command> {
+    let mut tests = wasm_test_command(root)?;
     tests.args(dev_wasm()).args(["--test", "hosts"]);
     Ok(tests)
 }
 
 /// Builds the command that also runs each crate's own tests in wasm, with the assertions of the profile `dev`.
-/*>>all_wasm_tests_command*/ fn all_of_the_core(root: &Path) -> Result<Command> {
-    let mut tests = in_wasm(root)?;
+fn all_wasm_tests_command(root: &Path) -> Result<Command> {
+    let mut tests = wasm_test_command(root)?;
     tests.args(["--target", tools::WASM, "--no-default-features", "--tests"]).env(crate::scope::ALL, "1");
     tests.args(Workspace::read(root)?.tested_in_wasm().flat_map(|name| ["-p", name]));
     Ok(tests)
 }
 
-/*>>wasm_test_command*/ fn in_wasm(root: &Path) -> Result<Command> {
+fn wasm_test_command(root: &Path) -> Result<Command> {
     let mut tests = Command::new("cargo");
     tests.current_dir(root).args(["test", "--no-fail-fast"]);
     tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool(root, "switchyard-runner")?);

@@ -27,12 +27,16 @@ impl Workspace {
     /// Returns an error if a manifest cannot be read.
     pub fn read(root: &Path) -> Result<Self> {
         let metadata: Value =
-            serde_json::from_str(&ask_cargo(root, &["metadata", "--no-deps", "--format-version", "1"])?)?;
+            serde_json::from_str(&cargo_output(root, &["metadata", "--no-deps", "--format-version", "1"])?)?;
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let package = |package: &Value| Package {
             name: text(&package["name"]),
             is_published: package["publish"].is_null(),
-            features: package["features"].as_object().into_iter().flat_map(|features| features.keys().cloned()).collect(),
+            features: package["features"]
+                .as_object()
+                .into_iter()
+                .flat_map(|features| features.keys().cloned())
+                .collect(),
             dependencies: package["dependencies"]
                 .as_array()
                 .into_iter()
@@ -84,7 +88,7 @@ impl Package {
 ///
 /// # Errors
 /// Returns an error if cargo fails.
-/*>>cargo_output*/ pub fn ask_cargo(root: &Path, arguments: &[&str]) -> Result<String> {
+pub fn cargo_output(root: &Path, arguments: &[&str]) -> Result<String> {
     let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
     ensure!(output.status.success(), "`cargo {}` ended with {}", arguments.join(" "), output.status);
     Ok(String::from_utf8(output.stdout)?)

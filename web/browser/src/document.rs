@@ -46,7 +46,7 @@ pub struct ResizeWatcher {
 
 impl ResizeWatcher {
     /// Calls `on_resize` once for the current size of `element`, and again whenever that changes.
-    /*>>new*/ pub fn of(element: &Element, on_resize: impl FnMut() + 'static) -> Option<Self> {
+    pub fn new(element: &Element, on_resize: impl FnMut() + 'static) -> Option<Self> {
         let closure = Closure::<dyn FnMut()>::new(on_resize);
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);

@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use wasm_bindgen_cli_support::Bindgen;
 use xtask::{
     files::hash,
-    programs::{Profile, Program, SCRIPT},
+    programs::{INTERPRETER_SUFFIX, Profile, Program},
 };
 
 use crate::optimise::{optimise, wasm_opt};
@@ -36,7 +36,7 @@ impl BoundProgram {
     /// Returns an error if a file cannot be written.
     pub fn write(&self, folder: &Path, name: &str) -> Result<()> {
         fs::create_dir_all(folder)?;
-        let interpreter = self.interpreter.as_deref().map(|content| (SCRIPT, content));
+        let interpreter = self.interpreter.as_deref().map(|content| (INTERPRETER_SUFFIX, content));
         for (suffix, content) in
             [(".js", self.script.as_bytes()), ("_bg.wasm", &self.wasm)].into_iter().chain(interpreter)
         {

@@ -11,7 +11,7 @@ use switchyard_bundle::{bind::bind, lab, module, offline, playground, single, si
 use xtask::{
     files::files,
     licences,
-    programs::{Profile, Program, renamed},
+    programs::{Profile, Program, path_remappings},
 };
 
 #[derive(Parser)]
@@ -70,7 +70,7 @@ fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
 
 /// Fails if a file of the site contains a path of the build machine.
 fn check_no_local_paths(root: &Path, site: &Path) -> Result<()> {
-    let folders = renamed(root)?;
+    let folders = path_remappings(root)?;
     for file in files(site)? {
         let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let content = String::from_utf8_lossy(&content);

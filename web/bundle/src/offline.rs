@@ -8,7 +8,7 @@ use sha2::{Digest as _, Sha256};
 
 use xtask::{
     files::files,
-    programs::{Program, SCRIPT},
+    programs::{INTERPRETER_SUFFIX, Program},
     site::SHOTS,
 };
 
@@ -144,7 +144,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     };
     let group = |name: &str| match name {
         _ if ENTRY_PAGES.contains(&name) => "doors",
-        _ if name.ends_with(SCRIPT) => "script",
+        _ if name.ends_with(INTERPRETER_SUFFIX) => "script",
         _ if name.starts_with(Program::Engine.package()) => "engine",
         TEMPLATE => "single",
         _ if IDLE_CACHED.iter().any(|folder| name.starts_with(folder)) => "rare",

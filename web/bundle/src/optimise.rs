@@ -60,7 +60,9 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
         // Write to a temporary name first, so that an interrupted run leaves no partial file in the cache.
         let partial = result.with_extension("partial");
         let description = format!("wasm-opt on {}: up to a minute", file.file_name().unwrap_or_default().display());
-        step(&description, || run(Command::new(wasm_opt).args(PASSES).args(FEATURES).arg(file).arg("-o").arg(&partial)))?;
+        step(&description, || {
+            run(Command::new(wasm_opt).args(PASSES).args(FEATURES).arg(file).arg("-o").arg(&partial))
+        })?;
         fs::rename(partial, &result)?;
     }
     fs::File::options().write(true).open(&result)?.set_modified(SystemTime::now())?;

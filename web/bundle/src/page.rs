@@ -43,7 +43,8 @@ pub fn write(
         Ok(name)
     };
     let copy_hashed = |file: &str| write_hashed(file, read(file)?);
-    let start = write_hashed("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
+    let start =
+        write_hashed("start.js", loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?)?;
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
@@ -139,7 +140,8 @@ mod tests {
         let mut seen = Vec::new();
         let replaced = replace_marked(page, |tag| {
             seen.push(
-                [attribute(tag, "rel"), attribute(tag, "href"), attribute(tag, "src")].map(|value| value.map(str::to_owned)),
+                [attribute(tag, "rel"), attribute(tag, "href"), attribute(tag, "src")]
+                    .map(|value| value.map(str::to_owned)),
             );
             Ok("!".to_owned())
         })?;

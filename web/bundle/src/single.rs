@@ -9,7 +9,7 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use sha2::{Digest as _, Sha256};
 
 use flate2::Compression;
-use xtask::programs::{Profile, SCRIPT};
+use xtask::programs::{INTERPRETER_SUFFIX, Profile};
 
 use crate::{
     packed::{EXTENSION, write_unpacker},
@@ -39,7 +39,7 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
     let program = gzip_file(&loader_path("data-wasm")?)?;
-    let interpreter = gzip_file(&(resolve(engine) + SCRIPT))?;
+    let interpreter = gzip_file(&(resolve(engine) + INTERPRETER_SUFFIX))?;
     let mut parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
             let lzma_program = fs::read(dist.join(loader_path("data-wasm")? + EXTENSION))?;

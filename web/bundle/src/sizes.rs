@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 pub use flate2::Compression;
 use xtask::{
     files::files,
-    programs::{Program, SCRIPT},
+    programs::{INTERPRETER_SUFFIX, Program},
     site::{SHOTS, first_paint_budget},
 };
 
@@ -93,7 +93,8 @@ impl Sizes {
             table += &format!("\n{:width$}  {raw:>9}  {gzip:>9}  {brotli:>9}", row.name);
         };
         self.rows.iter().filter(|row| self.collapsed_folder(&row.name).is_none()).for_each(&mut line);
-        let collapsed_folders: BTreeSet<_> = self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
+        let collapsed_folders: BTreeSet<_> =
+            self.rows.iter().filter_map(|row| self.collapsed_folder(&row.name)).collect();
         for folder in collapsed_folders {
             let pages = |row: &Row| self.collapsed_folder(&row.name) == Some(folder);
             let count = self.rows.iter().filter(|row| pages(row)).count();
@@ -144,7 +145,8 @@ impl Sizes {
         let program = |name: &str, stem: &str| {
             let is_packed =
                 self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_packing_output(&row.name));
-            let is_sent = |name: &str| !name.ends_with(SCRIPT) && !has(format!("{name}{}", packed::EXTENSION));
+            let is_sent =
+                |name: &str| !name.ends_with(INTERPRETER_SUFFIX) && !has(format!("{name}{}", packed::EXTENSION));
             sum(&self.rows, name.to_owned(), |row| {
                 row.name.starts_with(stem) && is_sent(&row.name)
                     || is_packed && row.name.starts_with(packed::UNPACKER_PREFIX)
@@ -153,7 +155,7 @@ impl Sizes {
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| MODULE_FILES.contains(&&*row.name));
         let paints = self.paints.iter().map(|row| (row.clone(), first_paint_budget(page_of(row))));
         let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN_SCRIPT);
-        let is_interpreter = |row: &Row| row.name.ends_with(SCRIPT) && !row.name.contains('/');
+        let is_interpreter = |row: &Row| row.name.ends_with(INTERPRETER_SUFFIX) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
         let single = sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
         [

@@ -28,8 +28,9 @@ impl Gif {
     /// Adds a frame of RGBA pixels, in the layout that a canvas uses.
     pub fn add(&mut self, rgba: &[u8]) -> Result<(), JsError> {
         let pixels = rgba.as_chunks().0;
-        let changed =
-            || pixels.iter().enumerate().map(|(index, pixel)| (self.previous.get(index) != Some(pixel)).then_some(*pixel));
+        let changed = || {
+            pixels.iter().enumerate().map(|(index, pixel)| (self.previous.get(index) != Some(pixel)).then_some(*pixel))
+        };
         let mut palette = Palette::from_pixels(changed().flatten());
         let transparent = palette.colours.len() as u8;
         let buffer = changed().map(|pixel| pixel.map_or(transparent, |pixel| palette.index_of(pixel))).collect();

@@ -98,7 +98,7 @@ pub struct Sweep {
 /// A comparison of all settings on one metric.
 pub struct Comparison {
     /// The metric's key.
-    /*>>metric*/ pub figure: String,
+    pub metric: String,
     /// One row per setting, in the design's order.
     pub rows: Vec<Row>,
 }
@@ -222,7 +222,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         let comparison = |metric: &String| {
             let mut rows = estimates.remove(metric)?;
             let rows = design.settings.iter().filter_map(|setting| rows.remove(&setting.name)).collect();
-            Some(Comparison { figure: metric.clone(), rows })
+            Some(Comparison { metric: metric.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
         let utilisation_counts_reserved = design.has_reserved_utilisation(&scenario);

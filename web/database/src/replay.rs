@@ -8,7 +8,7 @@ use switchyard::world::World;
 
 /// The longest run to replay, in events. The page waits for the result, about as long as when it opens a link to a long run.
 const EVENTS_MAX: u64 = 300_000;
-/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 1_000;
+const STEPS_PER_BATCH: u64 = 1_000;
 /// The limit on simulation steps, which is higher than `EVENTS_MAX` because some steps emit no event.
 const STEPS_MAX: u64 = 4 * EVENTS_MAX;
 
@@ -31,8 +31,8 @@ impl Run {
         // Request one extra event from a finished run, to check that none follows.
         let remaining = self.events + u64::from(self.state == State::Finished);
         let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
-        let has_ended =
-            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut prefix) || prefix.remaining == 0);
+        let has_ended = (0..STEPS_MAX / STEPS_PER_BATCH)
+            .any(|_| world.run_some(Time::NEVER, STEPS_PER_BATCH, &mut prefix) || prefix.remaining == 0);
         match prefix.fingerprint {
             _ if !has_ended => ReplayOutcome::Untried,
             fingerprint if fingerprint.to_string() == self.fingerprint => ReplayOutcome::Same,

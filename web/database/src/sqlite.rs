@@ -43,9 +43,9 @@ impl Tree {
     /// Returns the page type, which is the first byte of a b-tree page's header.
     fn flag(self, is_leaf: bool) -> u8 {
         const INTERIOR_INDEX: u8 = 2;
-const INTERIOR_TABLE: u8 = 5;
-const LEAF_BIT: u8 = 8;
-(if self == Self::Table { INTERIOR_TABLE } else { INTERIOR_INDEX }) + if is_leaf { LEAF_BIT } else { 0 }
+        const INTERIOR_TABLE: u8 = 5;
+        const LEAF_BIT: u8 = 8;
+        (if self == Self::Table { INTERIOR_TABLE } else { INTERIOR_INDEX }) + if is_leaf { LEAF_BIT } else { 0 }
     }
 
     /// Returns how many bytes of a record are stored in its cell. The rest go into a chain of overflow pages.

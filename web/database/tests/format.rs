@@ -63,7 +63,7 @@ fn written(samples: &[(i64, String)]) -> Vec<u8> {
     writer.finish((7, 3)).unwrap()
 }
 
-/*>>read_with_reader*/ fn ours(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
+fn read_with_reader(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
     let mut rows = Vec::new();
     Reader::new(file, log)?.rows(table, &mut |_, row| {
         rows.push(format!("{row:?}"));
@@ -72,7 +72,7 @@ fn written(samples: &[(i64, String)]) -> Vec<u8> {
     Ok(rows)
 }
 
-/*>>query_sqlite*/ fn theirs(db: &Connection, query: &str) -> Vec<String> {
+fn query_sqlite(db: &Connection, query: &str) -> Vec<String> {
     let mut query = db.prepare(query).unwrap();
     let columns = 0..query.column_count();
     let line = |row: &rusqlite::Row| {
@@ -88,8 +88,8 @@ fn written(samples: &[(i64, String)]) -> Vec<u8> {
     query.query_map([], line).unwrap().map(Result::unwrap).collect()
 }
 
-/*>>assert_integrity*/ fn assert_whole(db: &Connection, context: &str) {
-    assert_eq!(theirs(db, "PRAGMA integrity_check"), ["[Text(\"ok\")]"], "{context}");
+fn assert_integrity(db: &Connection, context: &str) {
+    assert_eq!(query_sqlite(db, "PRAGMA integrity_check"), ["[Text(\"ok\")]"], "{context}");
 }
 
 #[test]
@@ -107,16 +107,16 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
         fs::write(&scratch.0, written(&samples)).unwrap();
         let db = scratch.open();
         let context = format!("shape {index}");
-        assert_whole(&db, &context);
+        assert_integrity(&db, &context);
         let lines = |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
-        assert!(theirs(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{context}");
+        assert!(query_sqlite(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{context}");
         samples.sort();
-        assert!(theirs(&db, "SELECT * FROM keyed") == lines(&samples), "{context}");
+        assert!(query_sqlite(&db, "SELECT * FROM keyed") == lines(&samples), "{context}");
         db.execute_batch(
             "INSERT INTO keyed SELECT number, 'new' || text, real FROM plain; DELETE FROM plain WHERE rowid % 2",
         )
         .unwrap();
-        assert_whole(&db, &context);
+        assert_integrity(&db, &context);
     }
 }
 
@@ -127,9 +127,9 @@ fn a_schema_of_any_length_has_its_root_on_the_first_page() {
         let mut writer = Writer::default();
         writer.view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
         fs::write(&scratch.0, writer.finish((7, 3)).unwrap()).unwrap();
-        let found = theirs(&scratch.open(), "SELECT * FROM long, pragma_application_id, pragma_user_version");
+        let found = query_sqlite(&scratch.open(), "SELECT * FROM long, pragma_application_id, pragma_user_version");
         assert_eq!(found, [format!("[Integer({length}), Integer(7), Integer(3)]")]);
-        assert_whole(&scratch.open(), &length.to_string());
+        assert_integrity(&scratch.open(), &length.to_string());
     }
 }
 
@@ -145,9 +145,9 @@ fn reader_reads_sqlite_files_of_every_page_size() {
         db.execute_batch("INSERT INTO keyed SELECT * FROM plain; DELETE FROM keyed WHERE number % 7 = 3; COMMIT")
             .unwrap();
         for table in ["plain", "keyed"] {
-            let read = ours(&scratch.bytes("db"), &[], table).unwrap();
+            let read = read_with_reader(&scratch.bytes("db"), &[], table).unwrap();
             assert!(read.len() > 500, "{table}, {size}");
-            assert!(read == theirs(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
+            assert!(read == query_sqlite(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
         }
     }
 }
@@ -165,7 +165,7 @@ fn wal_is_read_up_to_its_last_complete_commit() {
     add();
     let file = scratch.bytes("db");
     let mut log = scratch.bytes("db-wal");
-    let count = |file: &[u8], log: &[u8]| ours(file, log, "plain").unwrap().len();
+    let count = |file: &[u8], log: &[u8]| read_with_reader(file, log, "plain").unwrap().len();
     assert_eq!([count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])], [0, 2, 1]);
     *log.last_mut().unwrap() ^= 1;
     assert_eq!(count(&file, &log), 1);
@@ -203,5 +203,5 @@ fn a_page_that_is_its_own_child_is_refused() {
     let mut file = written(&samples(std::iter::repeat_n(960, 20)));
     let root = file.chunks(4_096).position(|page| page[0] == 5).unwrap();
     file[root * 4_096 + 8..][..4].copy_from_slice(&(root as u32 + 1).to_be_bytes());
-    assert_eq!(ours(&file, &[], "plain"), Err(Damaged));
+    assert_eq!(read_with_reader(&file, &[], "plain"), Err(Damaged));
 }

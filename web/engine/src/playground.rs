@@ -22,7 +22,7 @@ pub fn serve() {
     std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
         let Some(text) = message.as_string() else { return spawn_local(answer(message.unchecked_into())) };
-        reply(from_text(&text).map_err(|error| error.to_string()).and_then(work));
+        reply(from_text(&text).map_err(|error| error.to_string()).and_then(run_job));
     });
     post_message(&WorkerMessage::Ready);
 }
@@ -53,7 +53,7 @@ async fn answer(message: Array) {
     reply(written.map(WorkerMessage::Written));
 }
 
-/*>>run_job*/ fn work(job: Job) -> Result<WorkerMessage, String> {
+fn run_job(job: Job) -> Result<WorkerMessage, String> {
     match job {
         Job::Sweep { scenario, additions, settings, rhos, seeds } => {
             sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)

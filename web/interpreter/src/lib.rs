@@ -41,9 +41,9 @@ pub async fn preload() {
         match fetch().await {
             Ok(loaded) => LOADED.set(Some(loaded)),
             // The site asks its host whether a new deployment has removed the file.
-            Err(_) => {
-                drop(get(&js_sys::global(), "switchyardSite").and_then(|site| call(&site, "missing", &[&SOURCE.get()()])))
-            }
+            Err(_) => drop(
+                get(&js_sys::global(), "switchyardSite").and_then(|site| call(&site, "missing", &[&SOURCE.get()()])),
+            ),
         }
     }
 }
@@ -79,8 +79,8 @@ struct Loaded {
     memory: JsValue,
     buffer: JsValue,
     reserve: Function,
-serve: Function,
-reply: Function,
+    serve: Function,
+    reply: Function,
 }
 
 impl Loaded {
@@ -90,8 +90,8 @@ impl Loaded {
         let exports = get(&construct(&wasm, "Instance", &[&module, &Object::new()])?, "exports")?;
         let function = |name| get(&exports, name).map(JsCast::unchecked_into);
         let reserve = function("reserve")?;
-let serve = function("serve")?;
-let reply = function("reply")?;
+        let serve = function("serve")?;
+        let reply = function("reply")?;
         Ok(Self { memory: get(&exports, "memory")?, buffer: "buffer".into(), reserve, serve, reply })
     }
 

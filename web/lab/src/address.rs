@@ -32,7 +32,9 @@ impl Query {
         };
         let view = value("view");
         Self {
-            view: [View::Operations, View::Messages].into_iter().find(|candidate| view.as_deref() == Some(view_key(*candidate))),
+            view: [View::Operations, View::Messages]
+                .into_iter()
+                .find(|candidate| view.as_deref() == Some(view_key(*candidate))),
             consistency: value("consistency"),
             key: value("key"),
         }
@@ -59,7 +61,8 @@ impl Query {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
         let language_code = language.code();
         let pairs = self.pairs();
-        let frame = format!("{page}?embed&language={language_code}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
+        let frame =
+            format!("{page}?embed&language={language_code}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
         let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
         let view = view_key(self.view.unwrap_or(View::Operations));
         let model = model.unwrap_or_default();

@@ -50,7 +50,7 @@ struct ViewSettings {
 struct Displayed {
     view_settings: ViewSettings,
     /// The worker's result, with its drawing moved to `drawing`.
-    /*>>rendered*/ shown: RenderedSource,
+    rendered: RenderedSource,
     drawing: Option<Rc<Drawing>>,
 }
 
@@ -179,7 +179,10 @@ impl Component for Lab {
             Message::Replied(reply) => self.on_reply(cx, reply),
             Message::FromHost(event) => {
                 if self.embedded {
-                    host::answer(&event, self.displayed.as_ref().and_then(|displayed| displayed.shown.story.as_ref()));
+                    host::answer(
+                        &event,
+                        self.displayed.as_ref().and_then(|displayed| displayed.rendered.story.as_ref()),
+                    );
                 }
                 return false;
             }
@@ -194,7 +197,7 @@ impl Component for Lab {
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first && let Some(container) = self.picture_ref.cast::<Element>() {
             let link = cx.link().clone();
-            self._resizes = ResizeWatcher::of(&container, move || link.send_message(Message::Resized));
+            self._resizes = ResizeWatcher::new(&container, move || link.send_message(Message::Resized));
             // Measure once now, because browsers report no resizes in a hidden or off-screen iframe.
             cx.link().send_message(Message::Resized);
         }
@@ -236,11 +239,16 @@ impl Lab {
     }
 
     fn on_resize(&mut self, cx: &Context<Self>) -> bool {
-const MIN_PICTURE_WIDTH: i32 = 240;
+        const MIN_PICTURE_WIDTH: i32 = 240;
         if self.embedded {
             host::report_height();
         }
-        let width = self.picture_ref.cast::<Element>().map_or(0, |container| container.client_width()).max(MIN_PICTURE_WIDTH).unsigned_abs();
+        let width = self
+            .picture_ref
+            .cast::<Element>()
+            .map_or(0, |container| container.client_width())
+            .max(MIN_PICTURE_WIDTH)
+            .unsigned_abs();
         let changed = std::mem::replace(&mut self.width, width) != width;
         if changed && (self.displayed.is_some() || self.error.is_none()) {
             self.send_request(cx);
@@ -275,7 +283,8 @@ const MIN_PICTURE_WIDTH: i32 = 240;
     }
 
     fn show(&mut self, view_settings: ViewSettings, mut rendered: RenderedSource) {
-        let is_new = self.displayed.as_ref().is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
+        let is_new =
+            self.displayed.as_ref().is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
         if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");
         } else if is_new && self.search_target.as_ref().is_none_or(|target| target.source != view_settings.source) {
@@ -294,7 +303,7 @@ const MIN_PICTURE_WIDTH: i32 = 240;
         }
         let adds_history_entry = is_new && view_settings.origin != Origin::Address;
         let drawing = rendered.drawing.take().map(Rc::new);
-        self.displayed = Some(Displayed { view_settings, shown: rendered, drawing });
+        self.displayed = Some(Displayed { view_settings, rendered, drawing });
         if let Some(document) = browser::document() {
             document.set_title(&format!("{} · Switchyard", self.title()));
         }
@@ -320,7 +329,9 @@ const MIN_PICTURE_WIDTH: i32 = 240;
     fn title(&self) -> &str {
         match &self.displayed {
             Some(Displayed { view_settings: ViewSettings { origin: Origin::File { name, .. }, .. }, .. }) => name,
-            Some(displayed) if !displayed.shown.about.title.en.is_empty() => displayed.shown.about.title.of(self.language),
+            Some(displayed) if !displayed.rendered.about.title.en.is_empty() => {
+                displayed.rendered.about.title.get(self.language)
+            }
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",
             None => "",

@@ -48,7 +48,7 @@ pub fn is_embedded() -> bool {
 
 /// Returns the language of the page.
 pub fn language() -> Language {
-    Language::of_tag(&preference("lang").unwrap_or_default())
+    Language::from_tag(&preference("lang").unwrap_or_default())
 }
 
 /// Changes the language, for all pages of the site.

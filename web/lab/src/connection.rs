@@ -22,7 +22,11 @@ impl Connection {
             on_reply.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));
         };
         let worker = Worker::start("laboratory", on_message, move |message| on_lost.emit(Reply::Lost(message)));
-        Self(worker.map_err(|reason| wasm_bindgen_futures::spawn_local(async move { callback.emit(Reply::Lost(reason)) })).ok())
+        Self(
+            worker
+                .map_err(|reason| wasm_bindgen_futures::spawn_local(async move { callback.emit(Reply::Lost(reason)) }))
+                .ok(),
+        )
     }
 
     /// Sends `request` about `source` to the worker.

@@ -179,7 +179,7 @@ fn property(props: &Props, outcome: &Outcome) -> Html {
         <li>
             { verdict_sign(outcome.holds) }
             <div>
-                { outcome.name.of(language) }<small>{ verdict }</small>
+                { outcome.name.get(language) }<small>{ verdict }</small>
                 if let Some(text) = outcome.text.clone() {
                     <button data-testid={id} onclick={props.show.reform(move |_| text.clone())}>{ label }</button>
                 }

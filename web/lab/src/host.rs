@@ -40,7 +40,8 @@ pub fn answer(event: &MessageEvent, caption: Option<&Caption>) -> Option<()> {
 }
 
 fn state(caption: Option<&Caption>) -> String {
-    json!({ "holds": caption.and_then(|caption| caption.holds), "headline": caption.map(|caption| &caption.headline) }).to_string()
+    json!({ "holds": caption.and_then(|caption| caption.holds), "headline": caption.map(|caption| &caption.headline) })
+        .to_string()
 }
 
 fn post(mut message: Value) {

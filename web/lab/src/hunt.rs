@@ -61,7 +61,7 @@ enum State {
         connections: Vec<Connection>,
         ranges: SeedRanges,
         condition: String,
-        /*>>started_ms*/ began: f64,
+        started_ms: f64,
     },
     Finished {
         ranges: SeedRanges,
@@ -138,7 +138,7 @@ impl Hunt {
             connections: (0..threads).map(connect).collect(),
             ranges: SeedRanges::new(number_value(&self.seeds).unwrap_or(SEEDS_DEFAULT).min(SEEDS_MAX), threads),
             condition: cx.props().condition.clone(),
-            began: Date::now(),
+            started_ms: Date::now(),
         };
     }
 
@@ -166,7 +166,7 @@ impl Hunt {
 
     /// Terminates the threads and records the elapsed time.
     fn end(&mut self) {
-        if let State::Running { ranges, began: started_ms, .. } = std::mem::take(&mut self.state) {
+        if let State::Running { ranges, started_ms, .. } = std::mem::take(&mut self.state) {
             self.state = State::Finished { ranges, seconds: (Date::now() - started_ms) / 1000.0 };
         }
     }
@@ -191,7 +191,8 @@ impl Hunt {
 /// Renders the suggested conditions and a field for a custom one.
 fn conditions(props: &Props, running: bool) -> Html {
     let language = props.language;
-    let render_option = |suggestion: &Text| html! { <option value={suggestion.en.clone()}>{ suggestion.of(language) }</option> };
+    let render_option =
+        |suggestion: &Text| html! { <option value={suggestion.en.clone()}>{ suggestion.get(language) }</option> };
     let choose = props.choose.reform(|condition: String| (condition.clone(), condition.is_empty()));
     let oninput =
         props.choose.reform(|event: InputEvent| (event.target_unchecked_into::<HtmlInputElement>().value(), true));
@@ -233,7 +234,7 @@ fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds
                 <div><dt>{ translate!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
                 <div><dt>{ translate!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
             </dl>
-            <ol class="storyboard">{ for counterexample.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
+            <ol class="storyboard">{ for counterexample.storyboard.iter().map(|step| html! { <li>{ step.get(language) }</li> }) }</ol>
             if let Some(link) = &counterexample.playground {
                 <a class="button main" data-testid="found" href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
             } else {

@@ -69,7 +69,9 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             let has_no_modifier = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {
                 selected.set(None);
-            } else if let Some(next) = stop_after_key(&drawing.stops, *selected, &event.key()).filter(|_| has_no_modifier) {
+            } else if let Some(next) =
+                stop_after_key(&drawing.stops, *selected, &event.key()).filter(|_| has_no_modifier)
+            {
                 event.prevent_default();
                 selected.set(Some(next));
                 element_of(&node, drawing.stops[next].id).inspect(browser::scroll_into_view);

@@ -37,7 +37,8 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             });
         }
     };
-    let current = copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text)));
+    let current =
+        copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|candidate| candidate.as_ref() == Some(text)));
     let note = match (current, address) {
         (Some((_, true)), _) => translate!(language, "Copied.", "已复制。"),
         (Some((_, false)), _) => translate!(

@@ -276,7 +276,7 @@ impl Session {
     /// Returns a link to the current time with all branches, as the part after `#` in the playground's URL.
     pub fn link(&self) -> Result<String, Thrown> {
         record_call("link".to_owned())?;
-        Ok(RunLink::of(&self.inner).encode())
+        Ok(RunLink::from_session(&self.inner).encode())
     }
 
     /// The number of the present branch.

@@ -37,33 +37,36 @@ const WIDTH: usize = 100;
 
 /// The collected schemas of the output and input types.
 pub struct Declarations {
-    /*>>outputs*/ out: SchemaGenerator,
-    /*>>inputs*/ into: SchemaGenerator,
+    outputs: SchemaGenerator,
+    inputs: SchemaGenerator,
 }
 
 impl Declarations {
     /// Declares a type that the module returns.
     pub fn declare_output<T: JsonSchema>(&mut self) {
-        self.out.subschema_for::<T>();
+        self.outputs.subschema_for::<T>();
     }
 
     /// Declares a type that the module accepts.
     pub fn declare_input<T: JsonSchema>(&mut self) {
-        self.into.subschema_for::<T>();
+        self.inputs.subschema_for::<T>();
     }
 
     /// Returns the text of all declarations, sorted by name.
     fn text(mut self) -> String {
         let mut by_name = BTreeMap::new();
-        for (name, schema) in self.into.take_definitions(true) {
+        for (name, schema) in self.inputs.take_definitions(true) {
             by_name.insert(type_name(&name, false), declaration(&name, &schema, false));
         }
-        for (name, schema) in self.out.take_definitions(true) {
+        for (name, schema) in self.outputs.take_definitions(true) {
             let title = type_name(&name, true);
             let declared = declaration(&name, &schema, true);
             let existing = by_name.insert(title.clone(), declared.clone());
             let by_hand = BY_HAND.contains(&&*title);
-            assert!(by_hand || existing.is_none_or(|existing| existing == declared), "{title} is another thing out than in");
+            assert!(
+                by_hand || existing.is_none_or(|existing| existing == declared),
+                "{title} is another thing out than in"
+            );
         }
         for name in by_name.keys() {
             assert!(!name.ends_with(|c: char| c.is_ascii_digit()), "two types have the name of {name}: rename one");
@@ -150,8 +153,15 @@ impl Writer {
     fn variants(&self, schema: &Value) -> String {
         let alternatives = ["oneOf", "anyOf"].iter().find_map(|key| schema.get(key)?.as_array());
         let has_no_properties = schema.get("properties").is_none();
-        match alternatives.filter(|alternatives| has_no_properties && (alternatives.iter().any(|alternative| alternative.get("description").is_some()) || alternatives.len() > 3)) {
-            Some(alternatives) => alternatives.iter().map(|alternative| format!("\n{}  | {}", doc(alternative, "  "), self.ty(alternative, "  "))).collect(),
+        match alternatives.filter(|alternatives| {
+            has_no_properties
+                && (alternatives.iter().any(|alternative| alternative.get("description").is_some())
+                    || alternatives.len() > 3)
+        }) {
+            Some(alternatives) => alternatives
+                .iter()
+                .map(|alternative| format!("\n{}  | {}", doc(alternative, "  "), self.ty(alternative, "  ")))
+                .collect(),
             None => format!(" {}", self.ty(schema, "")),
         }
     }
@@ -169,7 +179,9 @@ impl Writer {
             parts.push(union(values.iter().map(Value::to_string)));
         } else if let Some(kind) = object.get("type") {
             let kinds = kind.as_array().cloned().unwrap_or_else(|| vec![kind.clone()]);
-            parts.push(union(kinds.iter().map(|kind| self.of_kind(kind.as_str().unwrap_or_default(), object, indent))));
+            parts.push(union(
+                kinds.iter().map(|kind| self.json_type(kind.as_str().unwrap_or_default(), object, indent)),
+            ));
         }
         for key in ["oneOf", "anyOf"] {
             if let Some(alternatives) = object.get(key).and_then(Value::as_array) {
@@ -186,7 +198,7 @@ impl Writer {
         }
     }
 
-    /*>>json_type*/ fn of_kind(&self, kind: &str, schema: &Map<String, Value>, indent: &str) -> String {
+    fn json_type(&self, kind: &str, schema: &Map<String, Value>, indent: &str) -> String {
         match kind {
             "array" => self.array(schema, indent),
             "object" if schema.contains_key("properties") => self.fields(schema, indent),
@@ -230,7 +242,8 @@ impl Writer {
         if is_undocumented && !indent.is_empty() && line.len() <= WIDTH && !line.contains('\n') {
             return line;
         }
-        let fields = properties.iter().map(|pair| format!("{}{field_indent}{};\n", doc(pair.1, &field_indent), field(pair)));
+        let fields =
+            properties.iter().map(|pair| format!("{}{field_indent}{};\n", doc(pair.1, &field_indent), field(pair)));
         format!("{{\n{}{indent}}}", fields.collect::<String>())
     }
 }
@@ -257,8 +270,8 @@ fn key(name: &str) -> String {
 #[test]
 fn typescript_declarations_are_up_to_date() {
     let mut declarations = Declarations {
-        out: SchemaSettings::draft2020_12().for_serialize().into_generator(),
-        into: SchemaSettings::draft2020_12().for_deserialize().into_generator(),
+        outputs: SchemaSettings::draft2020_12().for_serialize().into_generator(),
+        inputs: SchemaSettings::draft2020_12().for_deserialize().into_generator(),
     };
     declarations.declare_input::<RunConfig>();
     declarations.declare_input::<Input>();

@@ -20,7 +20,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for name in names {
         let (wanted, seconds) = name.split_once('@').map_or((name.as_str(), None), |(name, at)| (name, Some(at)));
         for (key, scenario) in scenarios(wanted)? {
-            let Some(picture) = Picture::of(&scenario) else { continue };
+            let Some(picture) = Picture::for_scenario(&scenario) else { continue };
             let mut player = Player::new(scenario)?;
             player.seek(seconds.map_or(Ok(Time::NEVER), |at| at.parse().map(|at: f64| Time((at * 1e6) as u64)))?);
             if seconds.is_none() {
@@ -33,11 +33,12 @@ fn main() -> Result<(), Box<dyn Error>> {
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let canvas = Canvas::new(&frame, lang, [width.parse()?, height.parse()?]);
-                let mut svg = SvgBuilder::painting(colour_scheme.paint());
+                let mut svg = SvgBuilder::with_palette(colour_scheme.paint());
                 let mut height = canvas.area.height;
-                svg.moved(16.0, 16.0, 1.0, |svg| height = height.max((picture.draw)(svg, &canvas)));
+                svg.transformed(16.0, 16.0, 1.0, |svg| height = height.max((picture.draw)(svg, &canvas)));
                 svg.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.text));
-                let document = svg.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
+                let document =
+                    svg.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
                 let time_suffix = seconds.map_or(String::new(), |at| format!("@{at}"));
                 fs::write(Path::new(folder).join(format!("{size}-{key}{time_suffix}.svg")), document)?;
             }
@@ -51,5 +52,5 @@ fn scenarios(name: &str) -> Result<Vec<(String, Scenario)>, Box<dyn Error>> {
         return Ok(vec![(stem.to_string_lossy().into_owned(), Scenario::parse(&fs::read_to_string(name)?)?)]);
     }
     let all = builtin::SCENARIOS.iter().filter_map(|(key, _)| Some(((*key).to_owned(), builtin::scenario(key)?)));
-    Ok(all.filter(|(key, scenario)| key == name || PictureKind::of(scenario).key() == name).collect())
+    Ok(all.filter(|(key, scenario)| key == name || PictureKind::from_scenario(scenario).key() == name).collect())
 }

@@ -98,7 +98,7 @@ verbs! {
     Saved "saved" SavedAction Page ["j"];
     Share "share" ShareAction Page ["l"];
     Export "export" ExportAction Page ["w"];
-    Embed "embed" QuoteAction Page ["q"];
+    Embed "embed" EmbedDialogAction Page ["q"];
     Make "make" MakeTitle Page [];
     Find "find" FocusFilter Page ["/"];
     Language "language" LanguageAction Page [];

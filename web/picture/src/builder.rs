@@ -31,7 +31,7 @@ pub struct Template {
     pub key: &'static str,
     pub title: Text,
     pub hint: Text,
-    /*>>yaml*/ text: &'static str,
+    yaml: &'static str,
 }
 
 pub const TEMPLATES: [Template; 3] = [
@@ -39,25 +39,25 @@ pub const TEMPLATES: [Template; 3] = [
         key: "server",
         title: Text::BuildServer,
         hint: Text::BuildServerHint,
-        text: include_str!("builder/templates/server.yaml"),
+        yaml: include_str!("builder/templates/server.yaml"),
     },
     Template {
         key: "shop",
         title: Text::BuildShop,
         hint: Text::BuildShopHint,
-        text: include_str!("builder/templates/shop.yaml"),
+        yaml: include_str!("builder/templates/shop.yaml"),
     },
     Template {
         key: "scheduler",
         title: Text::BuildScheduler,
         hint: Text::BuildSchedulerHint,
-        text: include_str!("builder/templates/scheduler.yaml"),
+        yaml: include_str!("builder/templates/scheduler.yaml"),
     },
 ];
 
 impl Template {
     pub fn config(&self, title: &str) -> RunConfig {
-        let mut config = RunConfig::parse(self.text).expect("a test reads every template");
+        let mut config = RunConfig::parse(self.yaml).expect("a test reads every template");
         title.clone_into(&mut config.scenario.title);
         config
     }

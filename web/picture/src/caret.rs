@@ -9,7 +9,8 @@ enum Open<'a> {
 
 /// Returns the path of the field at `caret` without list indices, such as `nodes.cpu`, or an empty string outside all fields. `caret` counts UTF-16 code units, as browsers do.
 pub fn field_at(text: &str, caret: usize) -> String {
-    let byte_offset = text.char_indices().flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16())).nth(caret);
+    let byte_offset =
+        text.char_indices().flat_map(|(offset, ch)| std::iter::repeat_n(offset, ch.len_utf16())).nth(caret);
     let caret = byte_offset.unwrap_or(text.len());
     let mut open = Vec::new();
     let mut depth = 0;

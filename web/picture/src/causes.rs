@@ -11,7 +11,7 @@ use switchyard::trace::{DiskEvent, EventKind, Trace};
 const STEPS_MAX: usize = 6;
 
 /// Returns the events that explain the violation at `violation_seq`, in chronological order and ending with the violation. Returns `None` if that event is not a violation.
-/*>>explain_violation*/ pub fn of_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> {
+pub fn explain_violation(trace: &Trace, violation_seq: Seq) -> Option<Vec<Seq>> {
     let EventKind::Broken { violation } = trace.get(violation_seq)?.kind else { return None };
     let commits = |kind: &EventKind| {
         let EventKind::Consensus { note } = kind else { return false };
@@ -29,8 +29,11 @@ const STEPS_MAX: usize = 6;
         &|kind| matches!(kind, EventKind::ReplicaPaused),
         &|kind| matches!(kind, EventKind::DiskForgot { .. }),
     ];
-    let find_last = |predicate: &&dyn Fn(&EventKind) -> bool| trace.until(violation_seq).rev().find(|event| predicate(&event.kind)).map(|it| it.seq);
-    let mut steps: Vec<_> = predicates.iter().filter_map(find_last).take(STEPS_MAX - 1).chain([violation_seq]).collect();
+    let find_last = |predicate: &&dyn Fn(&EventKind) -> bool| {
+        trace.until(violation_seq).rev().find(|event| predicate(&event.kind)).map(|it| it.seq)
+    };
+    let mut steps: Vec<_> =
+        predicates.iter().filter_map(find_last).take(STEPS_MAX - 1).chain([violation_seq]).collect();
     switchyard::order::sort_by_key(&mut steps, |seq| (seq.0, 0));
     Some(steps)
 }
@@ -45,7 +48,7 @@ mod tests {
     use switchyard::clock::Time;
     use switchyard::scenario::Scenario;
 
-    /*>>final_frame*/ fn ended(scenario: Scenario) -> crate::frame::Frame {
+    fn final_frame(scenario: Scenario) -> crate::frame::Frame {
         let mut player = Player::new(scenario).unwrap();
         player.seek(Time::NEVER);
         player.frame()
@@ -53,9 +56,9 @@ mod tests {
 
     #[test]
     fn lying_disk_is_explained_by_false_write_commit_crash_and_election() {
-        let frame = ended(builtin::scenario("lying-disk").unwrap());
+        let frame = final_frame(builtin::scenario("lying-disk").unwrap());
         let trace = frame.trace();
-        let steps = of_violation(&trace, frame.view.broken_at.unwrap()).unwrap();
+        let steps = explain_violation(&trace, frame.view.broken_at.unwrap()).unwrap();
         let sentences = steps.iter().map(|seq| wording::sentence(&frame, Lang::En, trace.get(*seq).unwrap()));
         let prefixes = [
             "the disk of n2 reports",
@@ -67,7 +70,7 @@ mod tests {
         ];
         assert_eq!(steps.len(), prefixes.len());
         sentences.zip(prefixes).for_each(|(sentence, start)| assert!(sentence.starts_with(start), "{sentence}"));
-        assert_eq!(of_violation(&trace, steps[0]), None);
+        assert_eq!(explain_violation(&trace, steps[0]), None);
     }
 
     #[test]
@@ -76,13 +79,13 @@ mod tests {
         let builtins = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
         let unchecked = builtin::scenario("corrupt-disk").unwrap().with(&[("disks.checksums", "none")]).unwrap();
         for (key, scenario) in builtins.chain([("corrupt-disk", unchecked)]).filter(|(_, it)| it.control.is_some()) {
-            let frame = ended(scenario.clone());
+            let frame = final_frame(scenario.clone());
             let (Some(violation), trace) = (frame.view.broken_at, frame.trace()) else { continue };
-            let steps = of_violation(&trace, violation).unwrap();
+            let steps = explain_violation(&trace, violation).unwrap();
             let is_named = |at: Time| steps.iter().any(|seq| trace.get(*seq).unwrap().at == at);
             let is_needed = |index: usize| {
                 let mut reduced = scenario.clone();
-                is_named(reduced.script.remove(index).at) && ended(reduced).view.broken.is_none()
+                is_named(reduced.script.remove(index).at) && final_frame(reduced).view.broken.is_none()
             };
             assert!((0..scenario.script.len()).any(is_needed), "{key}");
             explained.push(key);

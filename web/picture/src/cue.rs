@@ -46,7 +46,7 @@ pub enum CueTopic {
 /// The cues of one branch of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
-    /// The version of the branch from which the cues were derived; see [`switchyard::session::Session::edition`].
+    /// The version of the branch from which the cues were derived; see [`switchyard::session::Session::revision`].
     edition: u64,
     next: Seq,
     /// The cues, always sorted by time.
@@ -188,6 +188,6 @@ impl Cues {
 /// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long interval is played. `second` is the simulated time per real second.
 pub fn playback_start(from: Time, to: Time, second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
-    /*>>LEAD_IN_SECONDS*/ const RUN_UP: u64 = 3;
-    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 { from } else { Time(to.0 - RUN_UP * second.0) }
+    const LEAD_IN_SECONDS: u64 = 3;
+    if to.since(from).0 <= WATCHED_SECONDS_MAX * second.0 { from } else { Time(to.0 - LEAD_IN_SECONDS * second.0) }
 }

@@ -149,9 +149,12 @@ impl EmbedOptions {
     pub fn height(&self, width: f64, exercise_height: Option<u32>, picture: Option<Picture>) -> u32 {
         match self.exercise {
             None => self.embed.height(width, picture),
-            Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => self.embed.height(width, picture) + exercise_height.unwrap_or(420),
+            Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => {
+                self.embed.height(width, picture) + exercise_height.unwrap_or(420)
+            }
             Some(_) => {
-                EXERCISE_SCREEN_HEIGHT + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
+                EXERCISE_SCREEN_HEIGHT
+                    + EmbedLayout { stage: false, controls: false, ..self.embed }.height(width, picture)
                     - FOOTER_HEIGHT
             }
         }
@@ -172,7 +175,9 @@ impl EmbedOptions {
             (opened.player, opened.view_request)
         } else {
             let assignment = self.exercise.as_deref().map(Assignment::parse).transpose()?;
-            let (config, at) = match assignment.map(|assignment| assignment.for_student(self.student.as_deref().unwrap_or_default())) {
+            let (config, at) = match assignment
+                .map(|assignment| assignment.for_student(self.student.as_deref().unwrap_or_default()))
+            {
                 Some(assignment) => (assignment.config(), assignment.file().at),
                 None => (self.config()?, Time::ZERO),
             };
@@ -240,7 +245,10 @@ mod tests {
         assert_eq!(options.lang, Some(Lang::Zh));
         assert!(options.autoplay);
         let (player, view_request) = options.open().unwrap();
-        assert_eq!(view_request.embed, Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE }));
+        assert_eq!(
+            view_request.embed,
+            Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE })
+        );
         assert_eq!(player.session().borrow().now(), Time(2_500_000));
         assert!(player.playing());
         let inline = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
@@ -250,8 +258,11 @@ mod tests {
     #[test]
     fn static_and_live_figures_have_the_same_kind() {
         for kind in Kind::ALL {
-            let live_kind = EmbedLayout::of(kind).figure_kind();
-            assert!(live_kind == kind || (kind == Kind::Storyboard && live_kind == Kind::Stage), "{kind:?}: {live_kind:?}");
+            let live_kind = EmbedLayout::from_figure_kind(kind).figure_kind();
+            assert!(
+                live_kind == kind || (kind == Kind::Storyboard && live_kind == Kind::Stage),
+                "{kind:?}: {live_kind:?}"
+            );
         }
     }
 

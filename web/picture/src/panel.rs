@@ -84,7 +84,7 @@ pub fn initial_tab(open: Tab, session: &Session) -> Tab {
     let view = session.view();
     // A consensus-only run has nothing to show in the task charts, and a run without a replicated control plane has no log.
     let replicated = !view.control.is_empty();
-let has_workers = !view.workers.is_empty();
+    let has_workers = !view.workers.is_empty();
     let runs_services = !view.services.is_empty();
     let tab = match open {
         Tab::Events => Tab::Events,

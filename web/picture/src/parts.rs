@@ -36,7 +36,7 @@ pub fn text_width(style: TextStyle, text: &str) -> f64 {
 pub fn label(svg: &mut SvgBuilder, (x, y): (f64, f64), style: TextStyle, max_width: f64, text: &str) {
     match fit_label(style, max_width, text) {
         Some((text, size)) => svg.text(x, y, TextStyle { size, ..style }, text),
-        None => svg.text(x, y, style, &Font { size: style.size, bold: style.bold }.cut(text, max_width)),
+        None => svg.text(x, y, style, &Font { size: style.size, bold: style.bold }.truncate(text, max_width)),
     }
 }
 
@@ -73,7 +73,7 @@ pub fn card(svg: &mut SvgBuilder, area: Area) -> Area {
 /// Draws a straight arrow.
 pub fn arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
     svg.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));
-    svg.head(from, to, colour);
+    svg.arrowhead(from, to, colour);
 }
 
 /// Draws a short text on a rounded, coloured background centred on `middle`, and returns its area.

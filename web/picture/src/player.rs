@@ -19,10 +19,10 @@ use crate::race::{LaneChoice, Lanes};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
-use slow_motion::Easing;
 use lookahead::Lookahead;
 use notes::NotesCache;
 use protocols::ProtocolLanes;
+use slow_motion::Easing;
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
@@ -96,8 +96,8 @@ impl Player {
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
         let speed = speed_for(session.scenario());
-        let timeline = Timeline::new(session.edition());
-        let picture_kind = PictureKind::of(session.scenario());
+        let timeline = Timeline::new(session.revision());
+        let picture_kind = PictureKind::from_scenario(session.scenario());
         let session = Rc::new(RefCell::new(session));
         Self {
             session,
@@ -194,7 +194,8 @@ impl Player {
             return false;
         }
         let now = self.session.borrow().now();
-        let mut lane_sets = self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
+        let mut lane_sets =
+            self.race_lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
         lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
     }
 
@@ -235,7 +236,7 @@ impl Player {
                 break;
             }
         }
-        let has_violation = session.world().broken().is_some();
+        let has_violation = session.world().violation().is_some();
         let arrived = self.target_cue.is_some_and(|target| session.now() >= target);
         drop(session);
         if arrived {
@@ -243,7 +244,9 @@ impl Player {
         }
         self.is_behind |= !self.catch_up(&mut is_out_of_time);
         self.playing &= !self.is_over();
-        if (has_violation || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation)) && !self.stopped_at_violation {
+        if (has_violation || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation))
+            && !self.stopped_at_violation
+        {
             self.playing = false;
             self.stopped_at_violation = true;
         }
@@ -344,21 +347,25 @@ impl Player {
             self.sync_protocols();
         }
         let session = self.session.borrow();
-        self.timeline.catch_up(session.edition(), session.trace());
+        self.timeline.catch_up(session.revision(), session.trace());
         if let Some(cues) = &mut self.cues {
-            cues.update(session.edition(), session.trace());
+            cues.update(session.revision(), session.trace());
         }
         let view = session.view();
         match &self.protocols {
             Some(protocols) => self.easing.observe_lanes(&protocols.lanes.shown()),
             None => self.easing.observe(&view, &self.timeline),
         }
-        let compared_state = session.beside().and_then(|branch| {
-            let edition = session.edition_of(branch)?;
+        let compared_state = session.compared_branch().and_then(|branch| {
+            let edition = session.revision_of(branch)?;
             self.compared_timeline.catch_up(edition, session.trace_of(branch)?);
-            Some((branch, edition, session.beside_view()?))
+            Some((branch, edition, session.compared_view()?))
         });
-        let contrast = Rc::new(compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| contrast(&view, compared_view)));
+        let contrast = Rc::new(
+            compared_state
+                .as_ref()
+                .map_or_else(Default::default, |(_, _, compared_view)| contrast(&view, compared_view)),
+        );
         let known_until = session.known_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
         let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
@@ -375,14 +382,14 @@ impl Player {
             side: StageSide::Shown,
             run_id: self.run_id,
             picture_kind: self.picture_kind,
-            notes: self.notes.of(self.run_id, &session),
+            notes: self.notes.get(self.run_id, &session),
             playing: self.playing,
             speed: self.pace().0,
             chosen_speed: self.speed,
             is_behind: self.is_behind,
             known_until,
             timeline_end,
-            edition: session.edition(),
+            edition: session.revision(),
             undo_redo: [session.undoable().cloned(), session.redoable().cloned()],
             stop_conditions: self.watch.predicates().map(|predicate| predicate.text().to_owned()).collect(),
             compared: None,
@@ -405,24 +412,24 @@ impl Player {
                 branch,
                 ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
             })),
-            inputs: session.parting_inputs().cloned().unwrap_or_default(),
-            branch_point: session.parting().cloned(),
+            inputs: session.differing_inputs().cloned().unwrap_or_default(),
+            branch_point: session.branch_point().cloned(),
         });
-        let protocol_frames =
-            self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
+        let protocol_frames = self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&data));
         Frame(Rc::new(FrameData { compared, protocol_frames, ..data }))
     }
 }
 
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a protocol's messages start slowly.
 fn speed_for(scenario: &Scenario) -> Speed {
-    let is_protocol_demo = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
+    let is_protocol_demo =
+        scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
     if is_protocol_demo && scenario.workload.is_empty() {
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
         // A message that takes 10 ms needs a second on screen to be read, and half a second to be followed.
-        match PictureKind::of(scenario) {
+        match PictureKind::from_scenario(scenario) {
             PictureKind::Paxos => return Speed::for_playback_time(Duration::from_millis(10), 1_000_000),
             PictureKind::Logs if !scenario.logs.is_empty() => {
                 return Speed::for_playback_time(Duration::from_millis(10), 500_000);

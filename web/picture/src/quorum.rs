@@ -15,7 +15,8 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
         |from: &ControlView, to: &ControlView| view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)));
     let reachable =
         || view.control.iter().filter(|other| is_awake(other) && !is_cut(node, other) && !is_cut(other, node));
-    let has_majority = |voters: ReplicaSet| reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2;
+    let has_majority =
+        |voters: ReplicaSet| reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2;
     let members = &node.replica.membership;
     is_awake(node) && has_majority(members.voters) && (!members.is_joint() || has_majority(members.outgoing))
 }

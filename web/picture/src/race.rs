@@ -50,7 +50,7 @@ impl LaneChoice {
     }
 
     /// Creates a lane with the policies of `scenario`.
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         Self::new(scenario.policies.clone(), Vec::new())
     }
 
@@ -58,14 +58,14 @@ impl LaneChoice {
     pub fn setting(&self, index: usize) -> Setting {
         let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
         Setting {
-            name: letter(index).to_string(),
+            name: lane_letter(index).to_string(),
             sets: policies.into_iter().chain(self.overrides.iter().cloned()).collect(),
         }
     }
 }
 
 /// Returns the letter that names the lane at `index`: A, B, and so on.
-/*>>lane_letter*/ pub fn letter(index: usize) -> char {
+pub fn lane_letter(index: usize) -> char {
     char::from(b'A' + index.min(25) as u8)
 }
 
@@ -115,15 +115,15 @@ impl Lanes {
     /// # Errors
     /// Returns an error if `choices` do not form a valid race for `config`.
     pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, Refused> {
-        Self::of(config, &settings(choices))
+        Self::from_settings(config, &settings(choices))
     }
 
     /// Creates lanes that may differ in any setting.
-    /*>>from_settings*/ pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
+    pub(crate) fn from_settings(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
             let notes = lane.config.notes().into();
-            let session = Session::from_config_keeping(lane.config, EVENTS_MAX)
+            let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
                 .map_err(|problem| Refused { lane: name, problem })?;
             Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
         };
@@ -211,9 +211,12 @@ mod tests {
 
     fn convoy(queues: &[&str]) -> Lanes {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
-        let base_choice = LaneChoice::of(&scenario);
+        let base_choice = LaneChoice::from_scenario(&scenario);
         let choice = |key: &&str| {
-            LaneChoice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() }, Vec::new())
+            LaneChoice::new(
+                Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() },
+                Vec::new(),
+            )
         };
         Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
     }
@@ -228,7 +231,8 @@ mod tests {
             assert!(lanes.are_at(Time(at)));
             assert_eq!(done(&lanes), expected);
         }
-        let divergence_times: Vec<_> = lanes.shown().iter().map(|lane| lane.first_difference.map(|difference| difference.at)).collect();
+        let divergence_times: Vec<_> =
+            lanes.shown().iter().map(|lane| lane.first_difference.map(|difference| difference.at)).collect();
         assert_eq!(divergence_times, [None, Some(Time::ZERO)]);
     }
 
@@ -237,7 +241,8 @@ mod tests {
         switchyard_script::install();
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
-        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(LaneChoice::of);
+        let choices =
+            [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(LaneChoice::from_scenario);
         let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
@@ -249,8 +254,9 @@ mod tests {
         let mut lanes = convoy(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
-        let base_choice = LaneChoice::of(&scenario);
-        let mut lanes = Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice]).unwrap().inherit_shown(&lanes);
+        let base_choice = LaneChoice::from_scenario(&scenario);
+        let mut lanes =
+            Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice]).unwrap().inherit_shown(&lanes);
         assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));
@@ -268,7 +274,7 @@ mod tests {
         session.seek(Time(6_000_000));
         let played = session.to_config();
         assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
-        let base_choice = LaneChoice::of(&played.scenario);
+        let base_choice = LaneChoice::from_scenario(&played.scenario);
         let mut lanes = Lanes::new(&played, &[base_choice.clone(), base_choice]).unwrap();
         lanes.seek(Time(6_000_000), &mut || false);
         for lane in lanes.shown().iter() {

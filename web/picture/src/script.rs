@@ -63,7 +63,8 @@ pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
 
 /// Infers the role of a script from the function that its `source` defines.
 pub fn role_in(source: &str) -> Option<Role> {
-    let nonblank_tokens: Vec<_> = tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
+    let nonblank_tokens: Vec<_> =
+        tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
     let defines = |name: &str| nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name);
     Role::ALL.into_iter().find(|role| defines(role.functions()[0].0))
 }
@@ -91,13 +92,14 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     // If the user edited a default, they want to see its effect, so it overrides the slider's position.
     let is_unchanged = |slider: &&Slider| defaults.contains(slider);
     let moved = script::sliders(role, old).unwrap_or_default().into_iter().filter(|it| !defaults.contains(it));
-    let carried_over = moved.filter(|moved| sliders.iter().filter(is_unchanged).any(|slider| slider.name == moved.name));
+    let carried_over =
+        moved.filter(|moved| sliders.iter().filter(is_unchanged).any(|slider| slider.name == moved.name));
     Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
 /// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if any.
 pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
-    let mut session = Session::from_config_keeping(config.clone(), EVENTS_MAX).ok()?;
+    let mut session = Session::from_config_with_event_limit(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
@@ -128,7 +130,8 @@ mod tests {
                 let scripted = scenario.scripted(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
                 assert_eq!(trial_fault(&scripted.clone().into()), None, "{}", example.key);
-                let roles = [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::of(&scripted))];
+                let roles =
+                    [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::from_scenario(&scripted))];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
         }

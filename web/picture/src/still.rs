@@ -181,11 +181,11 @@ fn draw_picture(svg: &mut SvgBuilder, picture: Picture, frame: &Frame, request: 
     let canvas_height = if request.main_only { MAIN_HEIGHT } else { (width * 0.42).max(460.0) };
     let canvas = Canvas::new(frame, request.lang, [width - 2.0 * MARGIN, canvas_height]);
     let mut height = if request.main_only { 0.0 } else { canvas_height };
-    svg.moved(MARGIN, MARGIN, 1.0, |svg| {
+    svg.transformed(MARGIN, MARGIN, 1.0, |svg| {
         height = height.max((picture.main_only_if(request.main_only).draw)(svg, &canvas))
     });
     for element in svg.take() {
-        svg.gather(svg.count(), strip_interactivity(element));
+        svg.group_from(svg.count(), strip_interactivity(element));
     }
     MARGIN + height
 }
@@ -265,7 +265,9 @@ fn caption(
         let display_url = link.split(['#', '?']).next().unwrap_or_default();
         let display_url = display_url.split_once("://").map_or(display_url, |(_, rest)| rest).trim_end_matches('/');
         let text = lang.fill(Text::FigureOpenIn, &[display_url]);
-        svg.linked(link, |svg| svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&text, 12.0, max_width)));
+        svg.linked(link, |svg| {
+            svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &truncate(&text, 12.0, max_width))
+        });
         y += 18.0;
     }
     y - 18.0

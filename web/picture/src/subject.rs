@@ -58,8 +58,8 @@ pub struct Picture {
 
 impl Picture {
     /// Returns the picture for `scenario`, or `None` if its topic is the whole cluster.
-    /*>>for_scenario*/ pub fn of(scenario: &Scenario) -> Option<Self> {
-        Self::of_kind(PictureKind::of(scenario))
+    pub fn for_scenario(scenario: &Scenario) -> Option<Self> {
+        Self::of_kind(PictureKind::from_scenario(scenario))
     }
 
     /// Returns this picture, reduced to its main part if `is_main_only` is set.

@@ -57,7 +57,7 @@ impl TermHistory {
     }
 
     /// Returns the spans of `node` with their end times. The last span has no end.
-    /*>>spans_of*/ pub fn of(&self, node: ReplicaId) -> impl Iterator<Item = (RoleSpan, Option<Time>)> + '_ {
+    pub fn spans_of(&self, node: ReplicaId) -> impl Iterator<Item = (RoleSpan, Option<Time>)> + '_ {
         let mut spans = self.0.iter().filter(move |span| span.node == node).copied().peekable();
         std::iter::from_fn(move || {
             let span = spans.next()?;
@@ -65,7 +65,7 @@ impl TermHistory {
         })
     }
 
-    /// Returns the periods of leadership, latest first: the term, the start time, and the end time if the period has ended.
+    /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number of its term, its start time, and its end time if it has ended.
     pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));

@@ -31,7 +31,7 @@ impl Theme {
     }
 
     /// Returns the theme with this `key`, or the default theme if the key is unknown.
-    /*>>from_key*/ pub fn of_key(key: &str) -> Self {
+    pub fn from_key(key: &str) -> Self {
         Self::ALL.into_iter().find(|theme| theme.key() == key).unwrap_or_default()
     }
 

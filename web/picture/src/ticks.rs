@@ -72,7 +72,9 @@ fn time_label(at: Time, step: Duration) -> String {
 fn round_up(value: u64) -> u64 {
     let mut power_of_ten = 1;
     loop {
-        if let Some(round) = [power_of_ten, 2 * power_of_ten, 5 * power_of_ten].into_iter().find(|round| *round >= value) {
+        if let Some(round) =
+            [power_of_ten, 2 * power_of_ten, 5 * power_of_ten].into_iter().find(|round| *round >= value)
+        {
             return round;
         }
         power_of_ten *= 10;

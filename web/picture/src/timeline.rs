@@ -35,7 +35,7 @@ pub enum MarkKind {
 /// Density and marks of one branch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
-    /// The version of the branch that this data describes, from [`switchyard::session::Session::edition`].
+    /// The version of the branch that this data describes, from [`switchyard::session::Session::revision`].
     edition: u64,
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
@@ -155,7 +155,7 @@ impl Timeline {
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some((kind, name)) = marks::of_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
+        if let Some((kind, name)) = marks::for_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
             // Mark only the first violation, because it causes many more.
             && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.name != name))
         {
@@ -167,7 +167,7 @@ impl Timeline {
 
 /// Returns the kind of timeline mark for an event, or `None` if it gets no mark.
 pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
-    marks::of_event(kind).map(|(mark, _)| mark)
+    marks::for_event(kind).map(|(mark, _)| mark)
 }
 
 /// Returns the worker node that `event` concerns, if any.

@@ -48,7 +48,7 @@ impl EmbedLayout {
     }
 
     /// Returns the layout that shows the same content as a static figure of this `kind`.
-    /*>>from_figure_kind*/ pub fn of(kind: Kind) -> Self {
+    pub fn from_figure_kind(kind: Kind) -> Self {
         let panel_only = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
         let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && panel_only(*panel).figure_kind() == kind);
         panel.map_or(Self { starts_with_picture: kind == Kind::Subject, ..Self::STAGE }, panel_only)

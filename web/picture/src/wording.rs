@@ -47,21 +47,25 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(Text::EvAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
         }
         EventKind::TaskHeldBack { task, unfinished: 1 } => fill(Text::EvHeldBackOne, &[&task_name(task)]),
-        EventKind::TaskHeldBack { task, unfinished } => fill(Text::EvHeldBack, &[&task_name(task), &unfinished.to_string()]),
+        EventKind::TaskHeldBack { task, unfinished } => {
+            fill(Text::EvHeldBack, &[&task_name(task), &unfinished.to_string()])
+        }
         EventKind::TaskReleased { task } => fill(Text::EvReleased, &[&task_name(task)]),
         EventKind::TaskQueued { task, length } => fill(Text::EvQueued, &[&task_name(task), &length.to_string()]),
         EventKind::TaskStarted { task, node, remaining, .. } => {
             fill(Text::EvStarted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
         }
-        EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => {
-            fill(Text::EvPreemptedBy, &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)])
-        }
+        EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => fill(
+            Text::EvPreemptedBy,
+            &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)],
+        ),
         EventKind::TaskPreempted { task, node, remaining, by: None, .. } => {
             fill(Text::EvPreempted, &[&task_name(task), &node_name(node), &format_duration(remaining)])
         }
-        EventKind::TaskBlocked { task, node, remaining, until, .. } => {
-            fill(Text::EvBlocked, &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)])
-        }
+        EventKind::TaskBlocked { task, node, remaining, until, .. } => fill(
+            Text::EvBlocked,
+            &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)],
+        ),
         EventKind::TaskUnblocked { task } => fill(Text::EvUnblocked, &[&task_name(task)]),
         EventKind::Resilience(ref incident) => incident::sentence(frame, lang, event.site, **incident),
         EventKind::Disk(disk_event) => disk::sentence(frame, lang, &site_name(frame, lang, event.site), disk_event),
@@ -77,9 +81,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::TaskRejected { task, reason } => {
             fill(Text::EvRejected, &[&task_name(task), lang.translate(reject_text(reason))])
         }
-        EventKind::Fenced { node, attempt, current, what: message, .. } => {
-            fill(Text::EvFenced, &[message_name(lang, message), &node_name(node), &attempt.to_string(), &current.to_string()])
-        }
+        EventKind::Fenced { node, attempt, current, what: message, .. } => fill(
+            Text::EvFenced,
+            &[message_name(lang, message), &node_name(node), &attempt.to_string(), &current.to_string()],
+        ),
         EventKind::MessageSent { to, what: message, task: related_task, .. } => {
             let message = message_name(lang, message);
             let from = site_name(frame, lang, event.site);
@@ -122,8 +127,15 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// Describes a worker's refusal of an order from the term `periods[0]`, because it has seen the term `periods[1]`.
-fn order_refused(frame: &Frame, lang: Lang, node: NodeId, message: MessageKind, subject: &str, periods: [u32; 2]) -> String {
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+fn order_refused(
+    frame: &Frame,
+    lang: Lang,
+    node: NodeId,
+    message: MessageKind,
+    subject: &str,
+    periods: [u32; 2],
+) -> String {
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let [old, new] = periods.map(|period| vocabulary.term_label(Term(period.into())));
     vocabulary.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, message), subject, &old, &new])
 }
@@ -131,7 +143,7 @@ fn order_refused(frame: &Frame, lang: Lang, node: NodeId, message: MessageKind, 
 /// Implements [`sentence`] for events about a control node or the network between control nodes.
 fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) -> String {
     let name = frame.replica_name(id);
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     match *kind {
         EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
         EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),
@@ -141,7 +153,9 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::TookOffice { term, open } => {
             vocabulary.fill(Text::EvTookOfficeOpen, &[&name, &vocabulary.term_label(Term(term)), &open.to_string()])
         }
-        EventKind::LeftOffice { term } => vocabulary.fill(Text::EvLeftOffice, &[&name, &vocabulary.term_label(Term(term))]),
+        EventKind::LeftOffice { term } => {
+            vocabulary.fill(Text::EvLeftOffice, &[&name, &vocabulary.term_label(Term(term))])
+        }
         EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
         EventKind::ReplicaCrashed { lost } => lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()]),
         EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
@@ -243,7 +257,10 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let trace = frame.trace();
     let last_mark = frame.timeline.last_mark_before(view.next);
     let max_age = caption_duration(frame);
-    if let Some(event) = last_mark.filter(|last_mark| view.now.since(last_mark.at) <= max_age).and_then(|last_mark| trace.get(last_mark.seq)) {
+    if let Some(event) = last_mark
+        .filter(|last_mark| view.now.since(last_mark.at) <= max_age)
+        .and_then(|last_mark| trace.get(last_mark.seq))
+    {
         return Narration { text: headline(frame, lang, event), is_news: true };
     }
     if view.next == Seq(0) {
@@ -272,7 +289,7 @@ pub fn task_summary(frame: &Frame, lang: Lang) -> String {
         return String::new();
     }
     let counts = [tally.arrived, tally.completed, tally.running, tally.waiting + tally.submitting];
-    lang.fill(Text::StoryCounts, &counts.map(|count| count.to_string()).each_ref().map(String::as_str))
+    lang.fill(Text::CaptionCounts, &counts.map(|count| count.to_string()).each_ref().map(String::as_str))
 }
 
 /// Formats a replica count, such as "1 replica" or "8 replicas".

@@ -1,11 +1,11 @@
 //! The parts of the header that every page has. `root` is the relative path from the page to the site's root.
 
-use crate::{Node, Place};
+use crate::{Node, SiteSection};
 use switchyard_diagram::Language;
 
 /// Returns the logo and the links to all sections of the site. Narrow pages show a second copy of the links in a menu that needs no JavaScript.
-/*>>navigation*/ pub fn places(root: &str, language: Language, current: Option<Place>) -> Node {
-    let link = |section: Place| {
+pub fn navigation(root: &str, language: Language, current: Option<SiteSection>) -> Node {
+    let link = |section: SiteSection| {
         let aria_current = if Some(section) == current { "page" } else { "false" };
         Node::text(
             "a",
@@ -13,10 +13,11 @@ use switchyard_diagram::Language;
             section.name(language),
         )
     };
-    let links = || Node::new("div", &[], Place::ALL.map(link).into());
+    let links = || Node::new("div", &[], SiteSection::ALL.map(link).into());
     let site = language.pick("Site", "网站导航");
     let menu_label = Node::text("span", &[], current.map_or(site, |section| section.name(language)));
-    let menu = Node::new("details", &[], vec![Node::new("summary", &[("data-testid", "places")], vec![menu_label]), links()]);
+    let menu =
+        Node::new("details", &[], vec![Node::new("summary", &[("data-testid", "places")], vec![menu_label]), links()]);
     let home = [root, language.pick("", "zh/")].concat();
     let logo =
         Node::new("a", &[("class", "logo"), ("href", &home)], vec![logo(), Node::text("span", &[], "Switchyard")]);

@@ -13,7 +13,7 @@ use switchyard_diagram::Language;
 /// A section of the site that the header links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>SiteSection*/ pub enum Place {
+pub enum SiteSection {
     /// The playground, which runs scenarios.
     Playground,
     /// The gallery of scenarios and experiments.
@@ -30,7 +30,7 @@ use switchyard_diagram::Language;
     Guide,
 }
 
-impl Place {
+impl SiteSection {
     /// All sections, in the order of the header.
     pub const ALL: [Self; 7] = [
         Self::Playground,
@@ -58,7 +58,7 @@ impl Place {
     /// Returns the section's folder in the site.
     pub const fn folder(self) -> &'static str {
         let [folder, ..] = self.folder_and_names();
-folder
+        folder
     }
 
     /// Returns the section's display name.

@@ -2,7 +2,7 @@
 //!
 //! A file that matches no rule stays on the page where it was dropped, which reports any error.
 
-use crate::Place;
+use crate::SiteSection;
 
 /// The top-level keys of experiments.
 const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
@@ -16,7 +16,7 @@ const RECORDED: [&str; 6] =
 /// Markers, without whitespace, of the output of `kubectl -o json` and WfCommons.
 const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
-impl Place {
+impl SiteSection {
     /// Returns the application that reads a file with this `name` and these first bytes, or `None` if both do or the format is unknown.
     pub fn for_file(name: &str, head: &[u8]) -> Option<Self> {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
@@ -41,7 +41,7 @@ impl Place {
         } else if has(&RECORDED) || lines().take(4).any(has_vector_clock) {
             Some(Self::Laboratory)
         } else {
-            of_table(&first)
+            section_for_table(&first)
         }
     }
 }
@@ -52,21 +52,21 @@ fn has_vector_clock(line: &str) -> bool {
 }
 
 /// Returns the application for a table with this header row.
-/*>>section_for_table*/ fn of_table(header: &str) -> Option<Place> {
+fn section_for_table(header: &str) -> Option<SiteSection> {
     let has =
         |names: &[&str]| header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])));
     if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"]) {
-        return Some(Place::Laboratory);
+        return Some(SiteSection::Laboratory);
     }
-    has(&["arrival", "burst", "work"]).then_some(Place::Playground)
+    has(&["arrival", "burst", "work"]).then_some(SiteSection::Playground)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn reader(text: &str) -> Option<Place> {
-        Place::for_file("file", text.as_bytes())
+    fn reader(text: &str) -> Option<SiteSection> {
+        SiteSection::for_file("file", text.as_bytes())
     }
 
     #[test]
@@ -80,7 +80,7 @@ mod tests {
             "{\"resourceSpans\": []}",
             "# a lock\nversion: 1\nstore: {}",
         ] {
-            assert_eq!(reader(text), Some(Place::Laboratory), "{text}");
+            assert_eq!(reader(text), Some(SiteSection::Laboratory), "{text}");
         }
     }
 
@@ -94,9 +94,9 @@ mod tests {
             "process,arrival,burst\nP1,0,8",
             "SQLite format 3\0",
         ] {
-            assert_eq!(reader(text), Some(Place::Playground), "{text}");
+            assert_eq!(reader(text), Some(SiteSection::Playground), "{text}");
         }
-        assert_eq!(Place::for_file("jobs.SWF", b"1 0 0 10 1"), Some(Place::Playground));
+        assert_eq!(SiteSection::for_file("jobs.SWF", b"1 0 0 10 1"), Some(SiteSection::Playground));
     }
 
     #[test]

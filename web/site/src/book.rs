@@ -20,7 +20,7 @@ use std::hash::{DefaultHasher, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::thread;
 use switchyard_picture::text::Lang;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// A translated template string: its placeholder name, English text and Chinese text.
 pub type Translation = (&'static str, &'static str, &'static str);
@@ -29,7 +29,7 @@ pub type Translation = (&'static str, &'static str, &'static str);
 #[derive(Clone, Copy, Debug)]
 pub struct Book {
     /// The site section, which determines the book's name and output folder. Each language has a subfolder.
-    /*>>section*/ pub place: Place,
+    pub section: SiteSection,
     /// The folder of the book's Markdown sources, relative to the `static` folder.
     pub source_folder: &'static str,
     /// Loads the chapters in a language, with placeholders for simulation results still unexpanded.
@@ -44,12 +44,13 @@ pub struct Book {
 pub const BOOKS: [Book; 4] = [learn::BOOK, reference::BOOK, manual::BOOK, guide::BOOK];
 
 /// The template strings shared by all books.
-/*>>SHARED_TRANSLATIONS*/ const WORDS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
+const SHARED_TRANSLATIONS: [Translation; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "solved", "已完成")];
 
 impl Book {
     /// Returns the template string `name` in `lang`, or an empty string if there is none.
     pub fn translate(&self, lang: Lang, name: &str) -> &'static str {
-        let translation = self.translations.iter().chain(&WORDS).find(|(candidate, ..)| *candidate == name);
+        let translation =
+            self.translations.iter().chain(&SHARED_TRANSLATIONS).find(|(candidate, ..)| *candidate == name);
         translation.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
@@ -60,7 +61,7 @@ impl Book {
 
     /// Returns the relative path from this book's pages to the site root.
     pub fn root_path(&self) -> String {
-        "../".repeat(self.place.folder().split('/').count() + 1)
+        "../".repeat(self.section.folder().split('/').count() + 1)
     }
 }
 
@@ -86,11 +87,11 @@ pub fn folder_of(lang: Lang) -> &'static str {
 /// Returns an error, naming the chapter, if a source cannot be read, a scenario cannot be run or a page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
-    write_redirect(&recreate_folder(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &assets)?;
+    write_redirect(&recreate_folder(&out.join(SiteSection::Scenarios.folder()))?, SiteSection::Scenarios, &assets)?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
-        let out = recreate_folder(&out.join(book.place.folder()))?;
-        write_redirect(&out, book.place, &assets)?;
+        let out = recreate_folder(&out.join(book.section.folder()))?;
+        write_redirect(&out, book.section, &assets)?;
         write_both_languages(book, &out, &assets, book.chapters)?;
     }
     manual::copy_files(out)
@@ -102,7 +103,7 @@ pub fn build(out: &Path) -> Result<()> {
 /// Returns an error in the same cases as [`build`].
 pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
     let assets = write_assets(&recreate_folder(&out.join("book"))?)?;
-    let out = recreate_folder(&out.join(learn::BOOK.place.folder()))?;
+    let out = recreate_folder(&out.join(learn::BOOK.section.folder()))?;
     write_both_languages(&learn::BOOK, &out, &assets, |lang, _| {
         let mut chapters = Chapters::new();
         for key in keys {
@@ -127,7 +128,7 @@ fn write_both_languages(
         prune(&out)?;
         finish(book, &out, &rendered, assets, lang)
     };
-    let write = |(lang, folder)| write(lang, folder).with_context(|| format!("{}/{folder}", book.place.folder()));
+    let write = |(lang, folder)| write(lang, folder).with_context(|| format!("{}/{folder}", book.section.folder()));
     thread::scope(|scope| {
         let handles = LANGUAGES.map(|language| scope.spawn(move || write(language)));
         handles.into_iter().try_for_each(|handle| handle.join().expect("pages are written without a panic"))
@@ -135,7 +136,7 @@ fn write_both_languages(
 }
 
 /// Writes the index page of `section`, which redirects visitors whose URL has no language.
-fn write_redirect(out: &Path, section: Place, assets: &[(&str, String)]) -> Result<()> {
+fn write_redirect(out: &Path, section: SiteSection, assets: &[(&str, String)]) -> Result<()> {
     let root = "../".repeat(section.folder().split('/').count());
     let page = link_assets(&read_static("book/choose.html")?, assets).replace("[[root]]", &root);
     let page = page.replace("[[english]]", section.name(Lang::En)).replace("[[chinese]]", section.name(Lang::Zh));
@@ -204,12 +205,12 @@ pub fn link_assets(page: &str, assets: &[(&str, String)]) -> String {
 }
 
 /// The template's script tag for the custom element that makes figures interactive.
-/*>>FIGURE_SCRIPT_TAG*/ const ELEMENT: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
+const FIGURE_SCRIPT_TAG: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></script>\n";
 
 /// Expands the chapters and renders them with mdBook. Returns the expanded chapters.
 fn render(book: &Book, out: &Path, chapters: Chapters, runs: &RunCache, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
-    config.book.title = Some(format!("Switchyard · {}", book.place.name(lang)));
+    config.book.title = Some(format!("Switchyard · {}", book.section.name(lang)));
     config.book.description = Some(book.translate(lang, "tagline").to_owned());
     config.book.language = Some(lang.tag().to_owned());
     config.book.src = Path::new(book.source_folder).join(folder_of(lang));
@@ -263,7 +264,7 @@ fn prune(out: &Path) -> Result<()> {
 fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)], lang: Lang) -> Result<()> {
     // The script that makes figures interactive is built separately.
     let has_figure_script = static_folder().join("scripts/figure.js").is_file();
-    let old_anchors = (book.place == Place::Lessons).then(|| read_static(learn::anchors::LIST)).transpose()?;
+    let old_anchors = (book.section == SiteSection::Lessons).then(|| read_static(learn::anchors::LIST)).transpose()?;
     let mut search_sections = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;
@@ -272,14 +273,14 @@ fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let mut page = link_assets(&fs::read_to_string(&path)?, assets);
         page = page.replace("[[toc]]", &contents::list(&rendered.items, &file));
-        page = page.replace("[[header]]", &frame::header(Some(book.place), lang, "../[[other-folder]]/[[file]]"));
-        let print = if book.is_printable { contents::PRINT } else { "" };
+        page = page.replace("[[header]]", &frame::header(Some(book.section), lang, "../[[other-folder]]/[[file]]"));
+        let print = if book.is_printable { contents::PRINT_LINK } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
             page = learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
         }
         if !has_figure_script {
-            page = page.replace(ELEMENT, "");
+            page = page.replace(FIGURE_SCRIPT_TAG, "");
         }
         if page.contains("class=\"english-only\"") {
             page = page.replace("<main ", "<main lang=\"en\" ");
@@ -287,9 +288,12 @@ fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)
         // Make long code lines and wide tables focusable, so that they can be scrolled by keyboard.
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
         page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
-        page =
-            if file == "print.html" { print::page(&page).replace(ELEMENT, "") } else { print::dedup_run_links(&page) };
-        for (name, english, chinese) in book.translations.iter().chain(&WORDS) {
+        page = if file == "print.html" {
+            print::page(&page).replace(FIGURE_SCRIPT_TAG, "")
+        } else {
+            print::dedup_run_links(&page)
+        };
+        for (name, english, chinese) in book.translations.iter().chain(&SHARED_TRANSLATIONS) {
             page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
         page = page.replace("[[other-lang]]", lang.other().tag()).replace("[[other-folder]]", folder_of(lang.other()));
@@ -298,7 +302,8 @@ fn finish(book: &Book, out: &Path, rendered: &Chapters, assets: &[(&str, String)
             .replace("[[file]]", &file)
             .replace("[[folder]]", folder_of(lang));
         let placeholders = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
-        let unknown = placeholders.into_iter().find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
+        let unknown =
+            placeholders.into_iter().find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
             search_sections.extend(sections(&file, &page));

@@ -6,20 +6,20 @@ use sha2::{Digest as _, Sha256};
 use std::collections::BTreeSet;
 
 /// The policy directive to which style hashes are appended.
-/*>>STYLE_DIRECTIVE*/ const STYLES: &str = "style-src 'self'";
+const STYLE_DIRECTIVE: &str = "style-src 'self'";
 
 /// Returns `page` with the hashes of its inline styles added to its policy.
 ///
 /// # Errors
 /// Returns an error if the page lacks the `style-src` directive or has a `style` attribute, which no hash allows.
 pub fn add_style_hashes(page: &str) -> Result<String> {
-    ensure!(page.contains(STYLES), "the page has no policy for styles");
+    ensure!(page.contains(STYLE_DIRECTIVE), "the page has no policy for styles");
     ensure!(!page.contains(" style=\""), "no hash allows a style attribute");
     let styles = page.split("<style>").skip(1).filter_map(|rest| rest.split_once("</style>"));
     let styles: BTreeSet<_> = styles.map(|(style, _)| style).collect();
     let hash = |style: &str| format!(" 'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(style)));
     let hashes: String = styles.into_iter().map(hash).collect();
-    Ok(page.replacen(STYLES, &format!("{STYLES}{hashes}"), 1))
+    Ok(page.replacen(STYLE_DIRECTIVE, &format!("{STYLE_DIRECTIVE}{hashes}"), 1))
 }
 
 #[cfg(test)]

@@ -102,7 +102,7 @@ pub fn figure(options: &Options) -> Result<()> {
     let request = Request {
         kind,
         main_only: false,
-        lang: Lang::of_tag(&options.language),
+        lang: Lang::from_tag(&options.language),
         colour_scheme,
         width: options.width,
         frames: options.frames,
@@ -134,7 +134,7 @@ fn standalone_page(options: &Options, player: &mut Player, at: Time, request: &R
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
     let embed_options = EmbedOptions {
-        embed: EmbedLayout::of(request.kind),
+        embed: EmbedLayout::from_figure_kind(request.kind),
         scenario,
         exercise: None,
         student: None,

@@ -7,10 +7,10 @@ use anyhow::{Result, ensure};
 use std::fs;
 use std::path::Path;
 use switchyard_picture::text::Lang;
-use switchyard_places::{Place, header};
+use switchyard_places::{SiteSection, header};
 
 /// The translations of the template's `[[name]]` placeholders.
-/*>>TRANSLATIONS*/ const WORDS: [book::Translation; 2] = [
+const TRANSLATIONS: [book::Translation; 2] = [
     ("skip", "Skip to the content", "跳到正文"),
     (
         "footer",
@@ -20,7 +20,7 @@ use switchyard_places::{Place, header};
 ];
 
 /// Returns the header of a page whose translation is at `translation_url`.
-pub fn header(section: Option<Place>, lang: Lang, translation_url: &str) -> String {
+pub fn header(section: Option<SiteSection>, lang: Lang, translation_url: &str) -> String {
     let tag = lang.other().tag();
     let name = lang.pick("中文", "English");
     let theme = lang.pick("Light or dark", "浅色或深色");
@@ -28,7 +28,7 @@ pub fn header(section: Option<Place>, lang: Lang, translation_url: &str) -> Stri
         "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{translation_url}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
          <button type=\"button\" data-theme-button title=\"{theme}\" aria-label=\"{theme}\" hidden><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
          <path d=\"M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z\"/></svg></button></div></header>",
-        header::places("[[root]]", lang, section),
+        header::navigation("[[root]]", lang, section),
         header::search(lang),
     )
 }
@@ -36,7 +36,7 @@ pub fn header(section: Option<Place>, lang: Lang, translation_url: &str) -> Stri
 /// The contents of a page that uses the template.
 pub struct Page<'a> {
     /// The site section, or `None` for the landing page.
-    /*>>section*/ pub place: Option<Place>,
+    pub section: Option<SiteSection>,
     /// The page's language.
     pub lang: Lang,
     /// The title shown in the browser's tab.
@@ -53,16 +53,17 @@ impl Page<'_> {
     /// # Errors
     /// Returns an error if a file cannot be read or written, or the page has an unknown `[[name]]` placeholder.
     pub fn write(&self, out: &Path) -> Result<()> {
-        let folder = |lang| match self.place {
+        let folder = |lang| match self.section {
             Some(section) => format!("{}/{}/", section.folder(), book::folder_of(lang)),
             None => lang.pick("", "zh/").to_owned(),
         };
         let lang = self.lang;
         let page_folder = folder(self.lang);
-        let root = if page_folder.is_empty() { "./".to_owned() } else { "../".repeat(page_folder.matches('/').count()) };
+        let root =
+            if page_folder.is_empty() { "./".to_owned() } else { "../".repeat(page_folder.matches('/').count()) };
         let translation_url = format!("{root}{}", folder(lang.other()));
         let mut page = book::link_assets(&book::read_static("landing/frame.html")?, &write_assets(&out.join("book"))?);
-        let header = header(self.place, lang, &translation_url);
+        let header = header(self.section, lang, &translation_url);
         let parts = [
             ("header", header.as_str()),
             ("body", self.body),
@@ -73,7 +74,7 @@ impl Page<'_> {
             ("other", &translation_url),
             ("root", &root),
         ];
-        let translations = WORDS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
+        let translations = TRANSLATIONS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
         for (name, text) in parts.into_iter().chain(translations) {
             page = page.replace(&format!("[[{name}]]"), text);
         }

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use switchyard_picture::text::Lang;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// Search entries for tools that are not scenarios: URL, keywords, and the title and description in English and Chinese.
 const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
@@ -64,24 +64,30 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
 pub fn build(out: &Path) -> Result<()> {
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
-        let title = &format!("Switchyard · {}", Place::Scenarios.name(lang));
+        let title = &format!("Switchyard · {}", SiteSection::Scenarios.name(lang));
         let description = lang.pick(
             "Each is a run of the simulator. Open one, change a setting, break something, and rewind.",
             "每个场景都是模拟器的一次真实运行。打开它，改一个参数，制造故障，再倒回去看。",
         );
-        Page { place: Some(Place::Scenarios), lang, title, description, body: &body(&topics, description, lang) }
-            .write(out)?;
+        Page {
+            section: Some(SiteSection::Scenarios),
+            lang,
+            title,
+            description,
+            body: &body(&topics, description, lang),
+        }
+        .write(out)?;
 
         let cards: BTreeMap<_, _> =
             topics.iter().flat_map(|topic| &topic.cards).map(|card| (card.address(), card)).collect();
         let search_entries: Vec<_> = cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
         let related: BTreeMap<_, _> = cards.iter().map(|(address, card)| (address, &card.related)).collect();
-        let out = out.join(Place::Scenarios.folder()).join(folder);
+        let out = out.join(SiteSection::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
         fs::write(out.join("headlines.json"), serde_json::to_vec(&headlines::all(lang)?)?)?;
     }
-    thumbnail::write_all(&out.join(Place::Scenarios.folder()))
+    thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()))
 }
 
 /// Returns the HTML cards of the sample scenarios on the landing page.
@@ -89,7 +95,7 @@ pub fn build(out: &Path) -> Result<()> {
 /// # Errors
 /// Returns an error if a sample is not a built-in scenario.
 pub fn samples(lang: Lang) -> Result<String> {
-    let cards = card::SAMPLES.map(|key| Card::of_scenario(key, lang));
+    let cards = card::SAMPLES.map(|key| Card::from_scenario(key, lang));
     Ok(list(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
 }
 
@@ -114,7 +120,7 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
 }
 
 fn list(cards: &[Card], lang: Lang) -> String {
-    let thumbnails = format!("[[root]]{}/{}/", Place::Scenarios.folder(), folder_of(lang));
+    let thumbnails = format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), folder_of(lang));
     format!("<ul class=\"cards\">{}</ul>", cards.iter().map(|card| card.html(&thumbnails)).collect::<String>())
 }
 

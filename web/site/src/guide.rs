@@ -14,11 +14,11 @@ use switchyard::exercise::{EXERCISES, exercise};
 use switchyard_picture::actions::key_label;
 use switchyard_picture::actions::{ACTIONS, Group};
 use switchyard_picture::text::{Lang, Text};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// The guide's book.
 pub const BOOK: Book = Book {
-    place: Place::Guide,
+    section: SiteSection::Guide,
     source_folder: "guide",
     chapters,
     is_printable: true,
@@ -84,7 +84,7 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
         return Ok(format!("```yaml\n{}```", fs::read_to_string(file)?));
     }
     match marker {
-        "keys" => Ok(keys(lang)),
+        "keys" => Ok(shortcut_table(lang)),
         "exercises" => exercises(lang),
         "scorm" => scorm::form(lang),
         "policy of the books" => Ok(format!("```text\n{}\n```", page_csp("book/index.hbs")?)),
@@ -105,7 +105,7 @@ fn page_csp(file: &str) -> Result<String> {
 }
 
 /// Returns a Markdown table of the playground's keyboard shortcuts, by group.
-/*>>shortcut_table*/ fn keys(lang: Lang) -> String {
+fn shortcut_table(lang: Lang) -> String {
     let head = [lang.pick("Key", "键"), lang.pick("What it does", "作用")];
     let groups = [(Group::Time, Text::GroupTime), (Group::Node, Text::GroupNodes), (Group::Page, Text::GroupPage)];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
@@ -136,8 +136,10 @@ fn exercises(lang: Lang) -> Result<String> {
             let block = text.split_once("```exercise\n").and_then(|(_, rest)| rest.split_once("\n```"));
             block.and_then(|(block, _)| ExerciseSpec::parse(block).ok()).is_some_and(|spec| spec.exercise == *key)
         };
-        let lesson =
-            lessons.chapters().find(|chapter| contains_exercise(&chapter.content)).with_context(|| format!("{key}: no lesson"))?;
+        let lesson = lessons
+            .chapters()
+            .find(|chapter| contains_exercise(&chapter.content))
+            .with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
         let code = |text: &str| format!("<code>{}</code>", escaped(text));
         let goals: Vec<_> = definition.reach.iter().map(|condition| code(condition.text())).collect();

@@ -20,11 +20,11 @@ pub mod labels;
 
 use crate::book::{Book, read_chapters};
 use std::path::PathBuf;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// The lessons' book.
 pub const BOOK: Book = Book {
-    place: Place::Lessons,
+    section: SiteSection::Lessons,
     source_folder: "learn",
     chapters: |lang, _| formula::typeset_book(read_chapters("learn", lang)?),
     is_printable: true,

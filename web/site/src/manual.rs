@@ -20,11 +20,11 @@ use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use std::fs;
 use std::path::Path;
 use switchyard_picture::text::Lang;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// The manual's book. It is too long for one printed page.
 pub const BOOK: Book = Book {
-    place: Place::Manual,
+    section: SiteSection::Manual,
     source_folder: "manual",
     chapters,
     is_printable: false,
@@ -53,9 +53,9 @@ const NODES: [(&str, &str); 5] = [("python", "py"), ("javascript", "mjs"), ("rus
 /// # Errors
 /// Returns an error if a file cannot be read or written.
 pub fn copy_files(out: &Path) -> Result<()> {
-    fs::copy(static_folder().join("manual/real.svg"), out.join(BOOK.place.folder()).join("real.svg"))?;
+    fs::copy(static_folder().join("manual/real.svg"), out.join(BOOK.section.folder()).join("real.svg"))?;
     for (language, extension) in NODES {
-        let out = out.join(BOOK.place.folder()).join("nodes").join(language);
+        let out = out.join(BOOK.section.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(static_folder().join("manual/nodes").join(language))? {
             let entry = entry?;

@@ -23,7 +23,9 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     let is_installed = |name: &&str| fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name));
     let preferred = FONT_FAMILIES.iter().find(|name| is_installed(name)).map(|name| (*name).to_owned());
     let fallback = || Some(fonts.faces().next()?.families.first()?.0.clone());
-    let Some(face) = preferred.or_else(fallback) else { bail!("there is no font on this machine: write the figure as .svg") };
+    let Some(face) = preferred.or_else(fallback) else {
+        bail!("there is no font on this machine: write the figure as .svg")
+    };
     fonts.set_sans_serif_family(face);
     let tree = Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")?;
     let size = tree.size().to_int_size();

@@ -16,11 +16,11 @@ use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use policy::{FAMILIES, Policy};
 use switchyard_picture::text::Lang;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// The reference book. It has no combined print page, which would fill a hundred sheets and be by far the largest page. Each page can be printed separately, and an overview fits on two sheets.
 pub const BOOK: Book = Book {
-    place: Place::Reference,
+    section: SiteSection::Reference,
     source_folder: "reference",
     chapters,
     is_printable: false,

@@ -23,7 +23,7 @@ pub fn build(folder: &Path) -> Result<()> {
         let mut player = Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST);
-        let has_picture = Picture::of(player.session().borrow().scenario()).is_some();
+        let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();
         for (kind, suffix) in
             [(Kind::Stage, "svg")].into_iter().chain(has_picture.then_some((Kind::Subject, "subject.svg")))
         {

@@ -7,7 +7,7 @@ use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
 use crate::state::saved::{
-    ClosedTab, Recovery, SavedRun, tab_locks, file, find_closed_tabs, import, is_worth_keeping, store,
+    ClosedTab, Recovery, SavedRun, file, find_closed_tabs, import, is_worth_keeping, store, tab_locks,
 };
 use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
@@ -24,7 +24,7 @@ const DEBOUNCE_MS: u32 = 500;
 /// Minimum interval between autosaves during playback, in milliseconds.
 const INTERVAL_MS: f64 = 5_000.0;
 /// Minimum ratio of the pause after an autosave to the time that the autosave took.
-/*>>PAUSE_FACTOR*/ const SHARE: f64 = 100.0;
+const PAUSE_FACTOR: f64 = 100.0;
 /// Browser storage key that is set while there may be an autosave to recover. Most visits check only this key and never query the saved runs.
 const RECOVERY_FLAG: &str = "left";
 
@@ -128,9 +128,13 @@ impl App {
                 id
             });
             let name = self.autosave.name.clone().unwrap_or_default();
-            let closed_tab =
-                ClosedTab { address: self.last_fragment.clone(), whole: self.last_fragment == text, declined: false };
-            let entry = SavedRun { left: Some(closed_tab), ..SavedRun::of(&link, id.clone(), &name, store::now_ms()) };
+            let closed_tab = ClosedTab {
+                address: self.last_fragment.clone(),
+                is_address_complete: self.last_fragment == text,
+                declined: false,
+            };
+            let entry =
+                SavedRun { closed_tab: Some(closed_tab), ..SavedRun::new(&link, id.clone(), &name, store::now_ms()) };
             self.autosave.last_saved.clone_from(&text);
             browser::store(RECOVERY_FLAG, "1");
             let storage_failed = Rc::clone(&self.autosave.storage_failed);
@@ -139,7 +143,7 @@ impl App {
             });
         }
         if self.player.playing() {
-            let pause = ((browser::now_ms() - start_ms) * SHARE).max(INTERVAL_MS);
+            let pause = ((browser::now_ms() - start_ms) * PAUSE_FACTOR).max(INTERVAL_MS);
             self.autosave_after(cx, pause as u32);
         }
     }
@@ -165,11 +169,12 @@ impl App {
         let address = self.last_fragment.clone();
         spawn_local(async move {
             let Ok(listing) = store::entries().await else { return };
-            let open_tab_ids = tab_locks::ids().await;
+            let open_tab_ids = tab_locks::open_tab_ids().await;
             let (recovery, expired_ids) = find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
             // If the deletion fails, it is retried on the next visit.
             let _ = store::delete(&expired_ids).await;
-            let has_autosaves = listing.entries.iter().any(|entry| entry.left.is_some() && !expired_ids.contains(&entry.id));
+            let has_autosaves =
+                listing.entries.iter().any(|entry| entry.closed_tab.is_some() && !expired_ids.contains(&entry.id));
             if !has_autosaves {
                 browser::remove(RECOVERY_FLAG);
             }
@@ -177,7 +182,7 @@ impl App {
                 Recovery::Offer(entry) => {
                     emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry)))))
                 }
-                Recovery::Same(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
+                Recovery::AlreadyRestored(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
                 Recovery::Nothing => {}
             }
         });
@@ -186,9 +191,9 @@ impl App {
     /// Dismisses the current offer. A closed tab's autosave is marked as declined so that it is not offered again.
     fn decline_offer(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
-        let closed_tab = entry.left.clone().map(|closed_tab| ClosedTab { declined: true, ..closed_tab });
+        let closed_tab = entry.closed_tab.clone().map(|closed_tab| ClosedTab { declined: true, ..closed_tab });
         // If this write fails, the run is merely offered again.
-        spawn_local(async move { drop(store::put(&[(SavedRun { left: closed_tab, ..*entry }, None)]).await) });
+        spawn_local(async move { drop(store::put(&[(SavedRun { closed_tab, ..*entry }, None)]).await) });
     }
 
     /// Handles a command that concerns saved runs.
@@ -221,9 +226,7 @@ impl App {
                     let imported = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
                     emit.emit(Command::Saved(match imported {
                         Ok(message) => SaveCommand::Notify(message),
-                        Err(error) => {
-                            SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), error.describe(lang))
-                        }
+                        Err(error) => SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), error.describe(lang)),
                     }));
                 });
             }
@@ -239,7 +242,7 @@ impl App {
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.autosave.name.clone();
-        let name = name.unwrap_or_else(|| SavedRun::of(&link, String::new(), "", 0).localised_title(self.ui.lang));
+        let name = name.unwrap_or_else(|| SavedRun::new(&link, String::new(), "", 0).localised_title(self.ui.lang));
         (link, name)
     }
 
@@ -255,7 +258,7 @@ impl App {
     /// Saves the run as a file, which can be reopened even if the run is too long for a link.
     fn save_file(&mut self, cx: &Context<Self>) {
         let (link, name) = self.run_and_name();
-        let name = file::name_of(&name);
+        let name = file::file_name(&name);
         let lang = self.ui.lang;
         self.ui_mut().offer = None;
         match save::text(&link.encode(), &name) {
@@ -282,9 +285,7 @@ impl App {
                     switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text)).await;
                     SaveCommand::Open(entry, text)
                 }
-                Err(error) => {
-                    SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), error.describe(lang))
-                }
+                Err(error) => SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), error.describe(lang)),
             }));
         });
     }
@@ -296,7 +297,7 @@ impl App {
         }
         self.autosave.has_acted = true;
         self.autosave.name = Some(entry.name).filter(|name| !name.is_empty());
-        if entry.left.is_some() {
+        if entry.closed_tab.is_some() {
             self.adopt(entry.id);
             self.schedule_autosave(cx);
         }

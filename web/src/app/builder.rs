@@ -30,7 +30,7 @@ impl App {
             }),
             BuildRequest::Find => self.start_search(cx),
             BuildRequest::Cancel => self.with_builder(|builder| builder.search = None),
-            BuildRequest::UseAnswer => self.use_answer(),
+            BuildRequest::UseAnswer => self.apply_search_result(),
         }
     }
 
@@ -65,7 +65,10 @@ impl App {
             drop(session);
             let current = new.as_ref().unwrap_or(old);
             if let Some(final_frame) = self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none()) {
-                new = Some(BuilderState { outcome: Some(Rc::new(Outcome::of(&current.system, final_frame))), ..current.clone() });
+                new = Some(BuilderState {
+                    outcome: Some(Rc::new(Outcome::measure(&current.system, final_frame))),
+                    ..current.clone()
+                });
             }
             if old.is_search_due {
                 self.emit.emit(Command::Build(BuildRequest::Find));
@@ -97,7 +100,7 @@ impl App {
         }
         self.refresh_frame();
         self.with_builder(|builder| {
-            if let Some(part) = made_by(edit, &builder.system) {
+            if let Some(part) = part_affected_by(edit, &builder.system) {
                 builder.selected = part;
             }
         });
@@ -146,8 +149,9 @@ impl App {
     }
 
     /// Sets the varied parameter to the minimum that the search found. The findings are kept because they hold for every value of that parameter.
-    /*>>apply_search_result*/ fn use_answer(&mut self) {
-        let Some((search, path)) = self.ui.builder.as_ref().and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
+    fn apply_search_result(&mut self) {
+        let Some((search, path)) =
+            self.ui.builder.as_ref().and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
         else {
             return;
         };
@@ -159,7 +163,7 @@ impl App {
 }
 
 /// Returns the part of the edited `system` that `edit` added or moved.
-/*>>part_affected_by*/ fn made_by(edit: &Edit, system: &System) -> Option<Part> {
+fn part_affected_by(edit: &Edit, system: &System) -> Option<Part> {
     match edit {
         Edit::AddBehind(_) | Edit::AddInFront(_) => Some(Part::Tier(system.tiers.len() - 1)),
         Edit::Fault(_, Some(new)) => system.faults.iter().position(|fault| fault == new).map(Part::Fault),

@@ -30,12 +30,12 @@ use yew::Context;
 /// Time for which a note is shown, in milliseconds.
 const NOTE_MS: u32 = 2_600;
 /// Debounce delay before the address bar is updated, in milliseconds.
-/*>>ADDRESS_DEBOUNCE_MS*/ const ADDRESS_MS: u32 = 400;
+const ADDRESS_DEBOUNCE_MS: u32 = 400;
 
 /// Returns a player for the page's initial run: the run in the URL, or the default scenario.
 pub fn first_run(ui: &mut Ui) -> Player {
     let fragment = address::fragment();
-    if let Some(jobs) = JobTable::of_fragment(&fragment)
+    if let Some(jobs) = JobTable::from_fragment(&fragment)
         && let Ok(player) = Player::new(jobs.config())
     {
         ui.jobs = Some(jobs);
@@ -43,7 +43,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
     }
     if let Some(key) = address::exercise()
         && !link::is_link(&fragment)
-        && let Some(player) = exercise(ui, &key)
+        && let Some(player) = open_exercise(ui, &key)
     {
         return player;
     }
@@ -56,7 +56,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
     }
     let fragment = if builtin_index.is_some() { String::new() } else { fragment };
     if !fragment.is_empty() {
-        ui.cluster = ClusterDump::of_link(&fragment);
+        ui.cluster = ClusterDump::from_link(&fragment);
     }
     if !fragment.is_empty() && ui.cluster.is_none() {
         match share::open_fragment(&fragment) {
@@ -86,7 +86,7 @@ fn index_of(key: &str) -> Option<usize> {
 }
 
 /// Opens the exercise with the key or link `key` and returns a player at its start. Shows a banner and returns `None` if there is no such exercise.
-/*>>open_exercise*/ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
+fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = ActiveExercise::parse(key).map_err(|detail| {
         Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
     });
@@ -94,7 +94,7 @@ fn index_of(key: &str) -> Option<usize> {
     let mut player = Player::new(exercise.assignment.config()).ok()?;
     player.open_exercise_at(exercise.assignment.file().at);
     ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
-    ui.editor = EditorState::of(exercise.scenario(), Some(&exercise));
+    ui.editor = EditorState::for_run(exercise.scenario(), Some(&exercise));
     ui.exercise = Some(Rc::new(exercise));
     panic_report::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
@@ -110,8 +110,8 @@ fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
     let banner = loaded.banner(ui.lang);
     let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
     let exercise =
-        ActiveExercise::of_config(loaded.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
-    let editor = EditorState::of(loaded.player.session().borrow().scenario(), exercise.as_deref());
+        ActiveExercise::from_config(loaded.player.session().borrow().config(), ui.exercise.as_deref()).map(Rc::new);
+    let editor = EditorState::for_run(loaded.player.session().borrow().scenario(), exercise.as_deref());
     loaded.ui.builder.take_if(|_| exercise.is_some());
     let editor = editor.filter(|_| loaded.ui.builder.is_none());
     let Ui { lang, theme, layout, .. } = *ui;
@@ -346,7 +346,7 @@ impl App {
         let (builtin_index, scaled_workers) = identify_builtin(&self.player);
         let ui = self.ui_mut();
         ui.builtin_index = builtin_index;
-ui.scaled_workers = scaled_workers;
+        ui.scaled_workers = scaled_workers;
         ui.knob = None;
         ui.forget_event();
     }
@@ -356,9 +356,10 @@ ui.scaled_workers = scaled_workers;
         self.stop_reading();
         self.on_run_replaced();
         let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
-        let exercise = ActiveExercise::of_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
-            .map(Rc::new);
-        let editor = EditorState::of(self.player.session().borrow().scenario(), exercise.as_deref());
+        let exercise =
+            ActiveExercise::from_config(self.player.session().borrow().config(), self.ui.exercise.as_deref())
+                .map(Rc::new);
+        let editor = EditorState::for_run(self.player.session().borrow().scenario(), exercise.as_deref());
         let ui = self.ui_mut();
         ui.builder.take_if(|_| exercise.is_some());
         ui.exercise = exercise;
@@ -390,7 +391,7 @@ ui.scaled_workers = scaled_workers;
     /// Schedules an update of the address bar, replacing any pending update.
     pub(super) fn schedule_address(&mut self, cx: &Context<Self>) {
         let link = cx.link().clone();
-        self.address_timer = Some(Timeout::new(ADDRESS_MS, move || link.send_message(Msg::WriteAddress)));
+        self.address_timer = Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
     }
 
     /// Writes the current state into the URL fragment and returns the fragment. If the run is too long for a link, clears the fragment and returns its length as the error.
@@ -423,7 +424,7 @@ ui.scaled_workers = scaled_workers;
         if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
             return;
         }
-        if let Some(jobs) = JobTable::of_fragment(&fragment) {
+        if let Some(jobs) = JobTable::from_fragment(&fragment) {
             if jobs.practice.is_some() { self.apply_jobs(jobs) } else { self.change_jobs(JobsRequest::Open) }
         } else if let Some(Ok(exercise)) = fragment.strip_prefix("exercise=").map(ActiveExercise::parse) {
             self.begin_exercise(exercise);
@@ -434,7 +435,7 @@ ui.scaled_workers = scaled_workers;
 
     /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner and leaves the run unchanged.
     pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
-        if let Some(dump) = ClusterDump::of_link(fragment).filter(|_| self.ui.embed.is_none()) {
+        if let Some(dump) = ClusterDump::from_link(fragment).filter(|_| self.ui.embed.is_none()) {
             self.emit.emit(Command::Cluster(Some(dump)));
             return true;
         }
@@ -470,7 +471,7 @@ fn select(ui: &mut Ui, subject: Selected) {
 }
 
 fn focus_event_filter(ui: &mut Ui) {
-    ui.show_panel(if ui.layout.pinned_beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
+    ui.show_panel(if ui.layout.visible_pinned_tab(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
     // The filter field only exists after the next render.
     browser::focus_soon("event-filter".to_owned());
 }

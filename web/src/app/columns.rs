@@ -30,7 +30,7 @@ impl App {
 
     /// Pastes `text` into the job table starting at `row`, unless the user has to choose the columns first.
     pub(super) fn paste_table(&mut self, row: usize, text: String) {
-        let mapping = ColumnChooser::of(&text)
+        let mapping = ColumnChooser::from_text(&text)
             .map(|chooser| ColumnDialog::new(Origin::Paste(row, text.as_str().into()), chooser));
         if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.needs_choice()) {
             let title = if mapping.is_some() { Text::ColumnsUnused } else { Text::TableNotes };

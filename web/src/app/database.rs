@@ -44,7 +44,10 @@ impl App {
             ReplayOutcome::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
             ReplayOutcome::Other(actual_fingerprint) => Banner::error(
                 lang.translate(Text::DatabaseOther).to_owned(),
-                lang.fill(Text::DatabaseFingerprints, &[&version, &stored_fingerprint, &actual_fingerprint.to_string()]),
+                lang.fill(
+                    Text::DatabaseFingerprints,
+                    &[&version, &stored_fingerprint, &actual_fingerprint.to_string()],
+                ),
             ),
             ReplayOutcome::Untried => {
                 Banner::notice(lang.fill(Text::Opened, &[&name]), lang.fill(Text::DatabaseUntried, &[&version]))

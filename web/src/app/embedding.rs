@@ -78,19 +78,21 @@ fn apply_view(ui: &mut Ui, view: ViewRequest, player: &Player, options: &EmbedOp
         ..requested_ui
     };
     // An embedded player shows only the run of a script. The editor opens only for an exercise.
-    ui.editor =
-        ui.exercise.as_deref().and_then(|exercise| EditorState::of(player.session().borrow().scenario(), Some(exercise)));
+    ui.editor = ui
+        .exercise
+        .as_deref()
+        .and_then(|exercise| EditorState::for_run(player.session().borrow().scenario(), Some(exercise)));
     panic_report::remember_seed(player.session().borrow().scenario().seed);
 }
 
 /// Returns the preferred height of a code exercise, in CSS pixels. In the one-column layout, this is the total rendered height of its parts.
 fn editor_height(width: f64) -> u32 {
-    /*>>SIDE_BY_SIDE_HEIGHT*/ const SIDE_BY_SIDE_MIN: u32 = 760;
+    const SIDE_BY_SIDE_HEIGHT: u32 = 760;
     const SIDE_BY_SIDE_MIN_WIDTH: f64 = 1024.0;
-const GAP: u32 = 16;
+    const GAP: u32 = 16;
     let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
     if width >= SIDE_BY_SIDE_MIN_WIDTH {
-        SIDE_BY_SIDE_MIN
+        SIDE_BY_SIDE_HEIGHT
     } else {
         parts.into_iter().filter_map(browser::height_of).map(|height| height + GAP).sum()
     }
@@ -102,7 +104,7 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        match host_messages::parse_order(event) {
+        match host_messages::parse_request(event) {
             Some((id, Ok(command))) => link.send_message(Msg::HostCommand(id, command)),
             Some((id, Err(error))) => host_messages::answer(id, Err(error)),
             None => {}
@@ -141,8 +143,9 @@ impl App {
 
     /// Replaces the current run with the run in `link`, and continues from the same simulated time. If `link` has the current configuration, seeks to the link's time and pauses instead.
     fn replace_run(&mut self, link: String) -> Result<(), String> {
-        let (config, at) =
-            RunLink::decode(&link).map(|decoded| (decoded.to_config(), decoded.link.at)).map_err(|error| error.to_string())?;
+        let (config, at) = RunLink::decode(&link)
+            .map(|decoded| (decoded.to_config(), decoded.link.at))
+            .map_err(|error| error.to_string())?;
         if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
@@ -178,10 +181,16 @@ impl App {
 
     /// Applies the policy change `input` in an exercise and starts playback. If the exercise restarts for this attempt, the speed and the other inputs made at its start are kept.
     pub(super) fn try_policy(&mut self, cx: &Context<Self>, input: Input) {
-        if let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end())) {
+        if let Some(exercise) =
+            self.ui.exercise.clone().filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end()))
+        {
             let at = exercise.assignment.file().at;
             let is_kept = |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
-            let retained_steps = exercise.inputs.iter().filter(is_kept).take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
+            let retained_steps = exercise
+                .inputs
+                .iter()
+                .filter(is_kept)
+                .take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
             let speed = self.player.speed_override();
             self.restart();
             if let Some(speed) = speed.filter(|_| speed != self.player.speed_override()) {
@@ -199,8 +208,11 @@ impl App {
         if let Some(options) = &mut self.embedding.options {
             options.student = Some(id.to_owned());
         }
-        self.ui_mut().exercise =
-            self.ui.exercise.as_ref().map(|exercise| Rc::new(ActiveExercise::for_student((*exercise.assignment).clone())));
+        self.ui_mut().exercise = self
+            .ui
+            .exercise
+            .as_ref()
+            .map(|exercise| Rc::new(ActiveExercise::for_student((*exercise.assignment).clone())));
         self.restart();
     }
 
@@ -240,9 +252,9 @@ impl App {
             ]);
         }
         let (edition, next) = self.embedding.next_to_post;
-        let from = if edition == session.edition() { next } else { next.min(session.world().next_seq()) };
+        let from = if edition == session.revision() { next } else { next.min(session.world().next_seq()) };
         let (lines, next) = event_lines(&session, from);
-        self.embedding.next_to_post = (session.edition(), next.max(from));
+        self.embedding.next_to_post = (session.revision(), next.max(from));
         if !lines.is_empty() {
             host_messages::post(&[("event", "event".into()), ("lines", lines.into())]);
         }
@@ -256,7 +268,9 @@ impl App {
     }
 
     fn grade_exercise(&mut self) {
-        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none()) else { return };
+        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| exercise.assignment.coding().is_none()) else {
+            return;
+        };
         let session = self.player.session().borrow();
         let graded = (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
         drop(session);
@@ -277,13 +291,17 @@ impl App {
     pub(super) fn playground_url(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
         // The playground recognises a built-in exercise by its scenario. Any other exercise, and the student ID, must be in the URL.
-        let needs_url_parameter = |assignment: &&Assignment| assignment.is_own() || assignment.coding().is_some() || assignment.student().is_some();
-        let Some(assignment) = self.ui.exercise.as_ref().map(|exercise| &*exercise.assignment).filter(needs_url_parameter) else {
+        let needs_url_parameter = |assignment: &&Assignment| {
+            assignment.is_custom() || assignment.coding().is_some() || assignment.student().is_some()
+        };
+        let Some(assignment) =
+            self.ui.exercise.as_ref().map(|exercise| &*exercise.assignment).filter(needs_url_parameter)
+        else {
             return address::playground(&run);
         };
-        let exercise = if assignment.is_own() { assignment.link() } else { assignment.exercise().key.to_owned() };
+        let exercise = if assignment.is_custom() { assignment.link() } else { assignment.exercise().key.to_owned() };
         let student = assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
-        match address::of_exercise(&exercise) + &student.unwrap_or_default() {
+        match address::exercise_url(&exercise) + &student.unwrap_or_default() {
             url if url.contains('#') => url,
             url => format!("{url}#{run}"),
         }
@@ -306,7 +324,7 @@ pub fn footer(scene: &Scene) -> Html {
             if !address::site().is_empty() {
                 <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenOutside) }</a>
             }
-            if let Some(guide) = address::guide(lang) {
+            if let Some(guide) = address::embed_guide_url(lang) {
                 <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>
             }
         </nav>

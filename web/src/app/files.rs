@@ -119,13 +119,9 @@ impl App {
 
 /// Translates and joins the first few `messages`, and appends the number of omitted ones.
 pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
-    /*>>MESSAGES_MAX*/ const SENTENCES_MAX: usize = 6;
-    let omitted_count = messages.len().saturating_sub(SENTENCES_MAX);
-    let shown = messages
-        .iter()
-        .take(SENTENCES_MAX)
-        .map(|message| lang.translate_error(message))
-        .collect::<Vec<_>>()
-        .join("; ");
+    const MESSAGES_MAX: usize = 6;
+    let omitted_count = messages.len().saturating_sub(MESSAGES_MAX);
+    let shown =
+        messages.iter().take(MESSAGES_MAX).map(|message| lang.translate_error(message)).collect::<Vec<_>>().join("; ");
     if omitted_count > 0 { format!("{shown}; … +{omitted_count}") } else { shown }
 }

@@ -25,8 +25,8 @@ impl App {
                 let text_args = [&self.ui.title(&frame), &knob.label, &knob.choices[index].label];
                 scenario.summary = self.ui.lang.fill(Text::KnobTurned, &text_args.map(String::as_str));
             }
-            let [config, baseline] =
-                [scenario, (*knob_state.base_scenario).clone()].map(|scenario| frame.session().config().with_scenario(scenario));
+            let [config, baseline] = [scenario, (*knob_state.base_scenario).clone()]
+                .map(|scenario| frame.session().config().with_scenario(scenario));
             Ok(self.rerun(config, Some((knob_state, baseline)))?)
         });
         match (loaded, at) {

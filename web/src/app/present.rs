@@ -48,7 +48,7 @@ impl App {
             }
             (PresentRequest::Cue(direction), Some(presentation)) => {
                 self.ui_mut().presentation = Some(Presentation { blank: false, ..presentation });
-                self.cue(cx, direction);
+                self.go_to_cue(cx, direction);
             }
             (_, None) => {}
         }
@@ -60,7 +60,7 @@ impl App {
         }
     }
 
-    /*>>go_to_cue*/ fn cue(&mut self, cx: &Context<Self>, direction: Direction) {
+    fn go_to_cue(&mut self, cx: &Context<Self>, direction: Direction) {
         let start_ms = browser::now_ms();
         match direction {
             Direction::Back => self.player.back_to_cue(),

@@ -16,7 +16,7 @@ use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
 /// Preset lanes for built-in scenarios: the scenario's key, and the policy overrides of each lane. An empty string is the unchanged scenario.
-/*>>PRESET_LANES*/ const WORTH_RACING: &[(&str, &[&str])] = &[
+const PRESET_LANES: &[(&str, &[&str])] = &[
     ("playground", &["", "queue=fcfs", "queue=sjf", "balance=round_robin"]),
     ("three-nodes-fcfs", &["", "queue=round_robin"]),
     ("three-nodes-round-robin", &["queue=fcfs", ""]),
@@ -41,18 +41,19 @@ use yew::Context;
 
 /// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue discipline.
 pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
-    let current = LaneChoice::of(scenario);
+    let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
         let rivals =
             rivals::rival_keys(role).iter().filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
         return [current].into_iter().chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new()))).collect();
     }
-    let presets = WORTH_RACING.iter().find(|(candidate, _)| Some(*candidate) == key).map_or(&[][..], |(_, lanes)| lanes);
+    let presets =
+        PRESET_LANES.iter().find(|(candidate, _)| Some(*candidate) == key).map_or(&[][..], |(_, lanes)| lanes);
     let lane = |text: &&str| {
         let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
         let overrides: Vec<_> = pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
         let overrides: Vec<_> = overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-        Some(LaneChoice::of(&scenario.with(&overrides).ok()?))
+        Some(LaneChoice::from_scenario(&scenario.with(&overrides).ok()?))
     };
     let choices: Vec<_> = presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
     if choices.len() >= LANES_MIN { choices } else { vec![current.clone(), next_choice(&[current])] }
@@ -86,14 +87,14 @@ impl App {
     /// Races the current run against one with exact task lengths, to show the cost of prediction errors.
     pub(super) fn race_exact_predictor(&mut self) {
         self.open_race(false);
-        let current = LaneChoice::of(self.player.session().borrow().scenario());
+        let current = LaneChoice::from_scenario(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
         self.start_race(vec![LaneChoice::new(Policies { predict, ..current.policies.clone() }, Vec::new()), current]);
     }
 
     fn start_race(&mut self, choices: Vec<LaneChoice>) {
         let ui = self.ui_mut();
-        ui.race = Some(Race::of(choices));
+        ui.race = Some(Race::new(choices));
         ui.selected = Selected::System;
         if !self.restart_race() {
             self.ui_mut().race = None;
@@ -215,7 +216,10 @@ mod tests {
             let scenario = builtin::scenario(key).unwrap();
             let choices = initial_choices(&scenario, Some(key));
             let default_count = scenario.lanes.len().max(LANES_MIN);
-            let expected_count = WORTH_RACING.iter().find(|(candidate, _)| candidate == key).map_or(default_count, |(_, lanes)| lanes.len());
+            let expected_count = PRESET_LANES
+                .iter()
+                .find(|(candidate, _)| candidate == key)
+                .map_or(default_count, |(_, lanes)| lanes.len());
             assert_eq!(choices.len(), expected_count, "{key}");
             for (index, choice) in choices.iter().enumerate() {
                 assert!(!choices[..index].contains(choice), "{key}: lane {index}");
@@ -225,7 +229,7 @@ mod tests {
             }
         }
         let is_builtin = |key: &str| SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
-        assert!(WORTH_RACING.iter().all(|(key, _)| is_builtin(key)));
+        assert!(PRESET_LANES.iter().all(|(key, _)| is_builtin(key)));
     }
 
     #[test]

@@ -18,7 +18,7 @@ use switchyard_picture::text::Text;
 pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Option<Player> {
     let role = parse_role(key)?;
     let (scenario, at) = requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
-    ui.editor = Some(EditorState::of_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
+    ui.editor = Some(EditorState::for_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -27,7 +27,7 @@ pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Op
 
 /// Parses the value of the `write` parameter. An empty value means the queue role.
 fn parse_role(key: &str) -> Option<Role> {
-    if key.is_empty() { Some(Role::Queue) } else { Role::of_key(key) }
+    if key.is_empty() { Some(Role::Queue) } else { Role::from_key(key) }
 }
 
 impl App {
@@ -61,8 +61,11 @@ impl App {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let lang = self.ui.lang;
         let open_role = self.ui.editor.as_ref().map(|editor| editor.role);
-        let error_banner = |reason| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(reason).to_owned()));
-        let Some(role) = role_in(&source).or(open_role) else { return self.ui_mut().banner = error_banner(Text::ScriptNoRole) };
+        let error_banner =
+            |reason| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(reason).to_owned()));
+        let Some(role) = role_in(&source).or(open_role) else {
+            return self.ui_mut().banner = error_banner(Text::ScriptNoRole);
+        };
         if open_role != Some(role) {
             if open_role.is_some() && self.ui.exercise.is_some() {
                 return self.ui_mut().banner = error_banner(Text::ScriptOtherRole);
@@ -76,8 +79,11 @@ impl App {
         self.open_race(false);
         self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
-        let exercise_has_role =
-            self.ui.exercise.as_ref().map(|exercise| exercise.assignment.coding().is_some_and(|coding| coding.role() == role));
+        let exercise_has_role = self
+            .ui
+            .exercise
+            .as_ref()
+            .map(|exercise| exercise.assignment.coding().is_some_and(|coding| coding.role() == role));
         if exercise_has_role == Some(true) {
             return;
         }
@@ -89,13 +95,13 @@ impl App {
         ui.cluster = None;
         ui.knob = None;
         ui.selected = Selected::System;
-        ui.editor = Some(EditorState::of_role(&scenario, role));
+        ui.editor = Some(EditorState::for_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
 
     fn open_sample(&mut self, role: Role) {
         let (scenario, at) = sample_scenario(role);
-        let editor = EditorState::of_role(&scenario, role);
+        let editor = EditorState::for_role(&scenario, role);
         self.open_race(false);
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);

@@ -6,11 +6,11 @@ use switchyard::clock::Duration;
 use yew::Context;
 
 /// Minimum interval between renderings of the panels during playback, in milliseconds.
-/*>>PANEL_INTERVAL_MIN_MS*/ pub(super) const PANELS_EVERY_MS: f64 = 100.0;
+pub(super) const PANEL_INTERVAL_MIN_MS: f64 = 100.0;
 /// Ratio of the interval between panel renderings to the duration of one, so that slow panels are rendered less often.
-/*>>PANEL_INTERVAL_FACTOR*/ const PANELS_SHARE: f64 = 6.0;
+const PANEL_INTERVAL_FACTOR: f64 = 6.0;
 /// Maximum interval between renderings of the panels during playback, in milliseconds.
-/*>>PANEL_INTERVAL_MAX_MS*/ const PANELS_SLOWEST_MS: f64 = 500.0;
+const PANEL_INTERVAL_MAX_MS: f64 = 500.0;
 /// Time budget for simulation in each frame, in milliseconds. The rest of the frame is for drawing.
 const SIMULATING_MS: f64 = 8.0;
 /// Time budget in each frame for precomputing the run while the UI is waiting for the result, in milliseconds.
@@ -22,27 +22,27 @@ impl App {
         let start_ms = browser::now_ms();
         let is_out_of_time = || browser::now_ms() - start_ms > SIMULATING_MS;
         if !self.player.playing() {
-            self.last_us = None;
+            self.last_frame_us = None;
             // Lagging lanes are only shown once they have caught up.
             let caught_up = self.player.is_lagging() && self.player.catch_up(is_out_of_time);
             let end_computed = self.compute_ahead();
             if caught_up || end_computed {
                 self.refresh_frame();
                 if let Some(divergence) = self.player.take_divergence() {
-                    self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &divergence));
+                    self.ui_mut().banner = Some(crate::state::share::divergence_banner(self.ui.lang, &divergence));
                 }
             }
             self.request_frame();
             return caught_up || end_computed;
         }
         let now_us = (ms * 1_000.0) as u64;
-        let elapsed = now_us.saturating_sub(self.last_us.unwrap_or(now_us));
-        self.last_us = Some(now_us);
+        let elapsed = now_us.saturating_sub(self.last_frame_us.unwrap_or(now_us));
+        self.last_frame_us = Some(now_us);
         self.player.advance(Duration(elapsed), is_out_of_time);
         if let Some(document) = browser::document() {
             let session = self.player.session().borrow();
             self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
-            if let Some(world) = session.beside_world() {
+            if let Some(world) = session.compared_world() {
                 self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
             }
             drop(session);
@@ -50,14 +50,14 @@ impl App {
                 self.paint_lanes(&document, false);
             }
         }
-        let panels_due = self.compute_ahead() || ms - self.panels_ms >= self.resting_ms || !self.player.playing();
+        let panels_due = self.compute_ahead() || ms - self.panels_ms >= self.panel_pause_ms || !self.player.playing();
         if panels_due {
             self.panels_ms = ms;
-            self.drawing_ms = browser::now_ms();
+            self.render_start_ms = browser::now_ms();
             self.refresh_frame();
-            self.announcer.update(&self.frame, self.ui.lang, self.drawing_ms);
+            self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
         }
-        if !panels_due && self.drawn.stages == Stages::Picture && start_ms >= self.picture_ms {
+        if !panels_due && self.drawn.stages == Stages::Picture && start_ms >= self.next_picture_ms {
             self.animate_picture();
         }
         if !self.player.playing() {
@@ -86,7 +86,7 @@ impl App {
         if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
             self.picture_painter.paint(&document, &self.player.frame(), &self.ui, false);
         }
-        self.picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
+        self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
     }
 
     /// Requests the next animation frame during playback, while lanes catch up, and while the run is being precomputed.
@@ -95,7 +95,7 @@ impl App {
             self.animation_frame.request();
             return;
         }
-        self.last_us = None;
+        self.last_frame_us = None;
         if self.player.is_lagging() || self.player.is_looking_ahead() {
             self.animation_frame.request();
         }
@@ -103,7 +103,7 @@ impl App {
 
     /// Sets the interval until the next rendering of the panels from the duration of the last one.
     pub(super) fn pace_panels(&mut self) {
-        let render_ms = browser::now_ms() - self.drawing_ms;
-        self.resting_ms = (render_ms * PANELS_SHARE).clamp(PANELS_EVERY_MS, PANELS_SLOWEST_MS);
+        let render_ms = browser::now_ms() - self.render_start_ms;
+        self.panel_pause_ms = (render_ms * PANEL_INTERVAL_FACTOR).clamp(PANEL_INTERVAL_MIN_MS, PANEL_INTERVAL_MAX_MS);
     }
 }

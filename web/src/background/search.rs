@@ -28,7 +28,7 @@ impl SearchPool {
         for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
             pool.workers.push((BackgroundWorker::new(callback)?, None));
         }
-        pool.hand_out().map(|_| pool)
+        pool.dispatch_trials().map(|_| pool)
     }
 
     /// Records the `outcome` of `trial` and dispatches further trials. Returns the estimated progress from 0 to 1, or `None` once the search is complete.
@@ -40,16 +40,17 @@ impl SearchPool {
             self.search.record(trial, outcome)?;
         }
         let done = f64::from(self.search.done());
-        let pending = self.hand_out()?;
+        let pending = self.dispatch_trials()?;
         Ok((pending > 0).then(|| done / (done + pending as f64)))
     }
 
     /// Sends pending trials to idle workers. Returns the number of pending trials, including the running ones.
-    /*>>dispatch_trials*/ fn hand_out(&mut self) -> Result<usize, String> {
+    fn dispatch_trials(&mut self) -> Result<usize, String> {
         let mut pending = self.search.due();
         let count = pending.len();
         pending.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
-        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending) {
+        for ((worker, running), trial) in self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
+        {
             let config = self.config.clone();
             worker.send_job(&Job::Trial(Box::new(config.scenario), config.additions, self.plan.clone(), trial))?;
             *running = Some(trial);

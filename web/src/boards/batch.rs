@@ -75,7 +75,7 @@ fn job(scene: &Scene, job: &BatchJobView) -> Html {
     let stages = job.stages.iter().enumerate();
     html! {
         <li data-testid="batch-job">
-            <b>{ name(scene, &job.name) }</b>
+            <b>{ localised_name(scene, &job.name) }</b>
             <div class="batch-stages">
                 { for stages.map(|(index, stage_view)| stage(scene, stage_view, job.stages.len() > 1, if Some(index) == first_unfinished { job.held } else { 0 })) }
             </div>
@@ -85,7 +85,7 @@ fn job(scene: &Scene, job: &BatchJobView) -> Html {
 }
 
 /// Returns `name` in the UI language. Only built-in scenarios have translated names.
-/*>>localised_name*/ fn name(scene: &Scene, name: &str) -> String {
+fn localised_name(scene: &Scene, name: &str) -> String {
     text::class_name(scene.ui.lang, &scene.frame.session().scenario().title, name).to_owned()
 }
 
@@ -104,7 +104,7 @@ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Ht
                 { segment("done", done) }{ segment("running", running) }{ segment("fetching", fetching) }{ segment("held", held) }
             </div>
             <small>
-                if is_named { <b>{ name(scene, &scene.frame.view.classes[class.index()].name) }</b>{ " " } }
+                if is_named { <b>{ localised_name(scene, &scene.frame.view.classes[class.index()].name) }</b>{ " " } }
                 { status_parts.join(" · ") }
             </small>
         </div>
@@ -115,7 +115,7 @@ fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
     let percent = |share: f64| format_decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">
-            <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
+            <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ localised_name(scene, &queue.name) }</b>
             <div class="batch-bar" aria-hidden="true">
                 <i class="done" ~style={format!("width:{}%", percent(queue.share.min(queue.guaranteed)))}></i>
                 <i class="fetching" ~style={format!("width:{}%", percent((queue.share - queue.guaranteed).max(0.0)))}></i>

@@ -70,7 +70,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 
 /// Returns a chart for each feature that the run uses.
 fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
-    let line = |index: usize, style, name| Line::of(style, name, &view.trend.lines[index]);
+    let line = |index: usize, style, name| Line::new(style, name, &view.trend.lines[index]);
     let chart = |title, lines| Chart { buckets_max: 240.0, ..Chart::new(title, lines, view.trend.width, axis_end) };
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {

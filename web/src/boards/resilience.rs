@@ -64,11 +64,14 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
 
 /// Renders the chart that a race lane shows instead of its tasks. The request charts of `all_lanes` share one scale.
 pub fn lane_chart<'a>(scene: &Scene, lane: &Metrics, all_lanes: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
-    let chart_for = |metrics: &Metrics| metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)));
-    let max_value = all_lanes.filter_map(chart_for).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
-    let chart = chart_for(lane).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
+    let chart_for =
+        |metrics: &Metrics| metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)));
+    let max_value =
+        all_lanes.filter_map(chart_for).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
+    let chart =
+        chart_for(lane).map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
     let chart = chart.or_else(|| lane.detector().map(|metrics| supervision::suspicion(scene, &metrics.trend)));
-    let chart = chart.or_else(|| lane.availability().map(|metrics| supervision::options(scene, metrics)))?;
+    let chart = chart.or_else(|| lane.availability().map(|metrics| supervision::spare_options(scene, metrics)))?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 

@@ -17,9 +17,9 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, PointerEvent, TargetCast, classes, component, html};
 
 /// Maximum number of other branches drawn below the timeline. The dialog lists all branches.
-/*>>ROWS_MAX*/ const ROWS: usize = 3;
+const ROWS_MAX: usize = 3;
 /// The height of a row in the drawing, and of the space above the first.
-/*>>ROW_HEIGHT*/ const ROW: usize = 10;
+const ROW_HEIGHT: usize = 10;
 /// Maximum number of inputs listed for a branch in the dialog.
 const INPUTS_MAX: usize = 6;
 
@@ -55,7 +55,8 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
         serde_json::Value::String(text) => Some(text.clone()),
         serde_json::Value::Number(number) => Some(number.to_string()),
         serde_json::Value::Object(fields) => {
-            let identifying_field = ["node", "service", "class", "name", "from"].iter().find_map(|key| fields.get(*key));
+            let identifying_field =
+                ["node", "service", "class", "name", "from"].iter().find_map(|key| fields.get(*key));
             // A policy with parameters is serialised as a map whose key is the policy's name.
             identifying_field.and_then(short_value).or_else(|| fields.keys().next().cloned())
         }
@@ -70,11 +71,11 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
 pub fn action_label(lang: Lang, action: &Deed) -> String {
     let text = match action {
         Deed::Acted(input) => return input_label(input),
-        Deed::Opened => Text::DeedOpened,
-        Deed::Switched => Text::DeedSwitched,
-        Deed::Renamed => Text::DeedRenamed,
-        Deed::Deleted => Text::DeedDeleted,
-        Deed::Edited => Text::DeedEdited,
+        Deed::Opened => Text::ActionOpened,
+        Deed::Switched => Text::ActionSwitched,
+        Deed::Renamed => Text::ActionRenamed,
+        Deed::Deleted => Text::ActionDeleted,
+        Deed::Edited => Text::ActionEdited,
     };
     lang.translate(text).to_owned()
 }
@@ -82,7 +83,8 @@ pub fn action_label(lang: Lang, action: &Deed) -> String {
 /// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other.
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current.inputs.iter().zip(&other.inputs).take_while(|(current, other)| current == other).count();
-    let first_difference = current.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
+    let first_difference =
+        current.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();
     let fork_points = [(current, other), (other, current)]
         .into_iter()
         .filter_map(|(child, parent)| child.parent.filter(|(id, _)| *id == parent.id).map(|(_, at)| at));
@@ -94,16 +96,16 @@ pub fn tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else { return html! {} };
     let others: Vec<_> = frame.branches.iter().filter(|branch| branch.id != frame.branch).collect();
-    let shown = &others[others.len().saturating_sub(ROWS)..];
+    let shown = &others[others.len().saturating_sub(ROWS_MAX)..];
     let x_at = |at: Time| (at.0 as f64 / frame.timeline_end.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
-    let height = ROW * shown.len();
+    let height = ROW_HEIGHT * shown.len();
     html! {
         <div class="tree" ~style={format!("--rows:{}", shown.len())}>
             <svg viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none" aria-hidden="true">
                 { for shown.iter().enumerate().map(|(row, branch)| {
                     let from = x_at(fork_time(current, branch));
                    let to = x_at(branch.known_until);
-                    let y = row * ROW + ROW / 2;
+                    let y = row * ROW_HEIGHT + ROW_HEIGHT / 2;
                     let bend = (from + 8.0).min(1_000.0);
                     let class = (frame.compared.as_ref().is_some_and(|compared| compared.frame.branch == branch.id)).then_some("beside");
                     html! { <path key={branch.id.0} {class} d={format!("M{from:.1} 0Q{from:.1} {y} {bend:.1} {y}L{:.1} {y}", to.max(bend + 4.0))} /> }
@@ -149,7 +151,8 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     let name = name(scene.ui.lang, branch);
     let is_current = id == scene.frame.branch;
     let parent = branch.parent;
-    let inputs_since_fork: Vec<_> = branch.inputs.iter().filter(|step| parent.is_none_or(|(_, at)| step.at > at)).collect();
+    let inputs_since_fork: Vec<_> =
+        branch.inputs.iter().filter(|step| parent.is_none_or(|(_, at)| step.at > at)).collect();
     let onchange = {
         let emit = scene.emit.clone();
         Callback::from(move |event: Event| {
@@ -242,7 +245,7 @@ pub fn chooser(scene: &Scene) -> Html {
 /// Renders the button that toggles the side-by-side comparison of two branches.
 fn compare_controls(scene: &Scene) -> Html {
     let Some(compare) = actions::action("compare") else { return html! {} };
-    let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(compare) else { return html! {} };
+    let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(compare) else { return html! {} };
     html! {
         <button class="plain square" data-testid="compare" title={format!("{} (m)", scene.translate(compare.label))} aria-label={scene.translate(Text::BranchCompare)}
             aria-pressed={scene.frame.compared.is_some().to_string()} onclick={scene.on(command)}>{ icon("pin") }</button>
@@ -274,7 +277,10 @@ mod tests {
         session.fork();
         let branches = session.branches();
         let fork_micros = |current: usize, other: usize| fork_time(&branches[current], &branches[other]).0;
-        assert_eq!([fork_micros(0, 1), fork_micros(1, 0), fork_micros(0, 2), fork_micros(1, 2)], [3_000_000, 3_000_000, 3_000_001, 5_000_000]);
+        assert_eq!(
+            [fork_micros(0, 1), fork_micros(1, 0), fork_micros(0, 2), fork_micros(1, 2)],
+            [3_000_000, 3_000_000, 3_000_001, 5_000_000]
+        );
         assert_eq!(name(Lang::En, &branches[0]), "First run");
         assert_eq!(name(Lang::En, &branches[1]), "Branch 2, from 0:03.000");
     }

@@ -11,7 +11,7 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of characters shown of a title, a name or a value.
-/*>>CHARS_MAX*/ const LETTERS_MAX: usize = 160;
+const CHARS_MAX: usize = 160;
 
 /// Renders the database dialog.
 pub fn database(scene: &Scene) -> Html {
@@ -29,5 +29,5 @@ pub fn reopen_button(scene: &Scene) -> Html {
 
 /// Truncates `text` to `CHARS_MAX` characters, adding an ellipsis if it was longer.
 pub(crate) fn truncate(text: &str) -> String {
-    text.char_indices().nth(LETTERS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices().nth(CHARS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -23,8 +23,8 @@ pub struct Editor {
     is_draft_saved: bool,
     /// The path of the scenario field at the caret.
     field: String,
-    /*>>line_numbers*/ numbers: NodeRef,
-    /*>>textarea*/ area: NodeRef,
+    line_numbers: NodeRef,
+    textarea: NodeRef,
 }
 
 /// A message to the editor.
@@ -57,13 +57,13 @@ impl Component for Editor {
             draft_key,
             is_draft_saved: true,
             field: String::new(),
-            numbers: NodeRef::default(),
-            area: NodeRef::default(),
+            line_numbers: NodeRef::default(),
+            textarea: NodeRef::default(),
         }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let Some(textarea) = self.area.cast::<HtmlTextAreaElement>() else { return false };
+        let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>() else { return false };
         let text = match msg {
             Msg::Edited => textarea.value(),
             Msg::Discard => self.original.clone(),
@@ -111,14 +111,14 @@ impl Component for Editor {
         html! {
             <>
                 <div class="editor">
-                    <div class="numbers" ref={self.numbers.clone()} aria-hidden="true">
+                    <div class="numbers" ref={self.line_numbers.clone()} aria-hidden="true">
                         { for (1..=lines).map(|line| html! {
                             <span key={line} class={(Some(line) == bad_line).then_some("bad")}>{ line }</span>
                         }) }
                     </div>
-                    <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
+                    <textarea ref={self.textarea.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
                         aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
-                        value={self.text.clone()} onscroll={sync_scroll(&self.numbers)}
+                        value={self.text.clone()} onscroll={sync_scroll(&self.line_numbers)}
                         oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
                 </div>
                 { notes::list(scene.ui.lang, &notes, "editor-notes") }
@@ -138,7 +138,7 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
-        if let Some(textarea) = self.area.cast::<HtmlTextAreaElement>().filter(|_| is_first_render) {
+        if let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>().filter(|_| is_first_render) {
             // The caret starts at the end of the text, so move it to the top.
             let _ = textarea.set_selection_range(0, 0);
             textarea.set_scroll_top(0);
@@ -150,7 +150,9 @@ impl Component for Editor {
 fn sync_scroll(line_numbers: &NodeRef) -> Callback<Event> {
     let line_numbers = line_numbers.clone();
     Callback::from(move |event: Event| {
-        if let Some((line_numbers, textarea)) = line_numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>()) {
+        if let Some((line_numbers, textarea)) =
+            line_numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>())
+        {
             line_numbers.set_scroll_top(textarea.scroll_top());
         }
     })

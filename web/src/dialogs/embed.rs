@@ -121,8 +121,8 @@ pub enum Msg {
 pub struct EmbedDialog {
     /// The run as an encoded link that opens at the time `at`.
     link_at_now: String,
-/// The run as an encoded link that opens at time zero.
-link_at_start: String,
+    /// The run as an encoded link that opens at time zero.
+    link_at_start: String,
     /// The scenario's key, if it is a built-in scenario without manual inputs.
     key: Option<&'static str>,
     at: Time,
@@ -146,7 +146,7 @@ link_at_start: String,
     sizes: Option<Sizes>,
     copied: Option<bool>,
     /// Whether the template of the offline file is being fetched.
-    /*>>is_fetching_template*/ packing: bool,
+    is_fetching_template: bool,
     problem: Option<String>,
     _listener: Option<EventListener>,
 }
@@ -160,9 +160,11 @@ impl Component for EmbedDialog {
         let session = scene.frame.session();
         let now = session.now();
         let hash = session.fingerprint().value();
-        let link_at_now = RunLink::of_branch(&session, now, Some(hash)).encode();
-let link_at_start = RunLink::of_branch(&session, Time::ZERO, None).encode();
-let mut dialog = Self { link_at_now, link_at_start,
+        let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
+        let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
+        let mut dialog = Self {
+            link_at_now,
+            link_at_start,
             key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
@@ -182,7 +184,7 @@ let mut dialog = Self { link_at_now, link_at_start,
             background: None,
             sizes: None,
             copied: None,
-            packing: false,
+            is_fetching_template: false,
             problem: None,
             _listener: listener(cx),
         };
@@ -244,11 +246,11 @@ let mut dialog = Self { link_at_now, link_at_start,
             Msg::SavePicture => {
                 self.problem = self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
             }
-            Msg::SaveRun => self.problem = save::text(self.run(), RUN_FILE).err(),
+            Msg::SaveRun => self.problem = save::text(self.run_link(), RUN_FILE).err(),
             Msg::SaveAll => self.fetch(cx),
             Msg::Loaded(template) => {
-                self.packing = false;
-                let saved = template.and_then(|template| self.pack(cx.props(), &template));
+                self.is_fetching_template = false;
+                let saved = template.and_then(|template| self.save_offline_page(cx.props(), &template));
                 self.problem = saved.err();
             }
         }
@@ -263,7 +265,7 @@ let mut dialog = Self { link_at_now, link_at_start,
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         html! {
-            <Modal scene={scene.clone()} title={Text::QuoteTitle} name="embed-sheet">
+            <Modal scene={scene.clone()} title={Text::EmbedDialogTitle} name="embed-sheet">
                 <Stylesheet text={include_str!("embed/style.css")} />
                 <div class="export quote">
                     <div class="export-choices">{ self.choices(cx) }</div>
@@ -297,7 +299,7 @@ impl EmbedDialog {
         let (scenario, at) = match self.key {
             Some(key) => (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at)),
             None if self.is_sibling_file() => (format!("./{RUN_FILE}"), None),
-            None => (self.run().to_owned(), None),
+            None => (self.run_link().to_owned(), None),
         };
         let Self { embed, autoplay, theme, lang, .. } = *self;
         EmbedOptions { embed, scenario, exercise: None, student: None, at, autoplay, theme, lang }
@@ -306,22 +308,22 @@ impl EmbedDialog {
     /// Returns the chosen options without any reference to a separate run file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if self.key.is_some() { options } else { EmbedOptions { scenario: self.run().to_owned(), ..options } }
+        if self.key.is_some() { options } else { EmbedOptions { scenario: self.run_link().to_owned(), ..options } }
     }
 
     /// Returns the run as an encoded link that opens at the chosen time.
-    /*>>run_link*/ fn run(&self) -> &str {
+    fn run_link(&self) -> &str {
         if self.starts_now { &self.link_at_now } else { &self.link_at_start }
     }
 
     /// Returns whether the run must be a file next to the host page. Only the custom element can fetch such a file; an iframe cannot.
     fn is_sibling_file(&self) -> bool {
-        self.form == SnippetForm::Element && self.key.is_none() && self.run().len() > share::FRAGMENT_MAX
+        self.form == SnippetForm::Element && self.key.is_none() && self.run_link().len() > share::FRAGMENT_MAX
     }
 
     /// Returns the run's URL in the playground, or an empty string if the run is too long for a link.
     fn playground_url(&self) -> String {
-        if self.run().len() > share::FRAGMENT_MAX { String::new() } else { address::playground(self.run()) }
+        if self.run_link().len() > share::FRAGMENT_MAX { String::new() } else { address::playground(self.run_link()) }
     }
 
     /// Returns the available locations for the still picture.
@@ -361,7 +363,7 @@ impl EmbedDialog {
             title: &self.title,
             picture: &self.picture_url(),
             playground_url: &self.playground_url(),
-            start_label: self.lang.unwrap_or(lang).translate(Text::QuoteWithoutScript),
+            start_label: self.lang.unwrap_or(lang).translate(Text::EmbedDialogWithoutScript),
         };
         snippet.markup()
     }
@@ -370,7 +372,7 @@ impl EmbedDialog {
     fn draw(&mut self, cx: &Context<Self>) {
         let colour_scheme = if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
         let job = Job::Write(ExportRequest {
-            run: self.run().to_owned(),
+            run: self.run_link().to_owned(),
             what: self.embed.figure_kind().key().to_owned(),
             lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
             colour_scheme: colour_scheme.class_name().to_owned(),
@@ -409,7 +411,7 @@ impl EmbedDialog {
     }
 
     fn fetch(&mut self, cx: &Context<Self>) {
-        self.packing = true;
+        self.is_fetching_template = true;
         let link = cx.link().clone();
         spawn_local(async move {
             let template = browser::fetch_text(&format!("{}{TEMPLATE}", address::site())).await;
@@ -418,7 +420,7 @@ impl EmbedDialog {
     }
 
     /// Fills `template` and downloads it as a self-contained HTML file.
-    /*>>save_offline_page*/ fn pack(&self, scene: &Scene, template: &str) -> Result<(), String> {
+    fn save_offline_page(&self, scene: &Scene, template: &str) -> Result<(), String> {
         let svg = self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
         let options = self.inline_options();

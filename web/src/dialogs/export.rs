@@ -55,7 +55,7 @@ pub struct Export {
     /// The run as an encoded link, at the time when the dialog was opened.
     run: String,
     /// The simulated time of the export, formatted for file names.
-    /*>>timestamp*/ moment: String,
+    timestamp: String,
     kind: Kind,
     colour_scheme: ColourScheme,
     scale: u32,
@@ -75,10 +75,10 @@ impl Component for Export {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().frame.session();
         let hash = session.fingerprint().value();
-        let run = RunLink::of_branch(&session, session.now(), Some(hash)).encode();
+        let run = RunLink::from_branch(&session, session.now(), Some(hash)).encode();
         let mut export = Self {
             run,
-            moment: format_time(session.now()).replace(':', "-"),
+            timestamp: format_time(session.now()).replace(':', "-"),
             kind: if cx.props().ui.shows_picture(&cx.props().frame) { Kind::Subject } else { Kind::Stage },
             colour_scheme: ColourScheme::Light,
             scale: 2,
@@ -89,7 +89,7 @@ impl Component for Export {
             background: None,
             problem: None,
         };
-        export.send_order(cx, export.kind.key(), ExportPurpose::Preview);
+        export.send_request(cx, export.kind.key(), ExportPurpose::Preview);
         export
     }
 
@@ -112,8 +112,8 @@ impl Component for Export {
                 return true;
             }
             Msg::Write(data) => {
-                let name = format!("switchyard-{}.{}", self.moment, data.extension());
-                self.send_order(cx, data.extension(), ExportPurpose::File(data, name));
+                let name = format!("switchyard-{}.{}", self.timestamp, data.extension());
+                self.send_request(cx, data.extension(), ExportPurpose::File(data, name));
                 return true;
             }
             Msg::Failed(error) => {
@@ -122,7 +122,7 @@ impl Component for Export {
             }
         }
         self.svg = None;
-        self.send_order(cx, self.kind.key(), ExportPurpose::Preview);
+        self.send_request(cx, self.kind.key(), ExportPurpose::Preview);
         true
     }
 
@@ -135,7 +135,7 @@ impl Component for Export {
         let scene = cx.props();
         let link = cx.link();
         let kinds = Kind::ALL.map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
-        let scheme_labels = [Text::DressLight, Text::DressDark, Text::DressPrint];
+        let scheme_labels = [Text::ExportThemeLight, Text::ExportThemeDark, Text::ExportThemePrint];
         let scheme_options: Vec<_> = ColourScheme::ALL
             .iter()
             .zip(scheme_labels)
@@ -151,7 +151,7 @@ impl Component for Export {
                 <div class="export">
                     <div class="export-choices">
                         { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
-                        { chooser(scene, Text::ExportDress, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
+                        { chooser(scene, Text::ExportTheme, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
                         { chooser(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), on_scale) }
                         { checkbox(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
                         { checkbox(scene, Text::ExportLink, "export-link", self.link, link.callback(Msg::Link)) }
@@ -160,7 +160,7 @@ impl Component for Export {
                             <button class="plain boxed" data-testid="save-png" disabled={lacks_preview} onclick={link.callback(|_| Msg::Save(true))}>{ scene.translate(Text::SavePng) }</button>
                         </div>
                         if self.kind != Kind::Storyboard {
-                            <Clip scene={scene.clone()} request={self.build_order(cx, self.kind.key())} />
+                            <Clip scene={scene.clone()} request={self.build_request(cx, self.kind.key())} />
                         }
                         <h3>{ scene.translate(Text::ExportData) }</h3>
                         <div class="export-files">
@@ -179,7 +179,7 @@ impl Component for Export {
 
 impl Export {
     /// Returns a request with the current options. `output_key` is the key of a figure kind or the extension of a data format.
-    /*>>build_request*/ fn build_order(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
+    fn build_request(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
         ExportRequest {
             run: self.run.clone(),
             what: output_key.to_owned(),
@@ -192,8 +192,8 @@ impl Export {
     }
 
     /// Sends an export request to the worker, which is fetched on first use.
-    /*>>send_request*/ fn send_order(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
-        let job = Job::Write(self.build_order(cx, output_key));
+    fn send_request(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
+        let job = Job::Write(self.build_request(cx, output_key));
         match BackgroundWorker::start_or_send(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => {
                 self.pending.push_back(purpose);
@@ -230,7 +230,7 @@ impl Export {
 
     fn save(&mut self, cx: &Context<Self>, as_png: bool) {
         let Some(svg) = &self.svg else { return };
-        let name = format!("switchyard-{}-{}", self.kind.key(), self.moment);
+        let name = format!("switchyard-{}-{}", self.kind.key(), self.timestamp);
         if as_png {
             save::png(svg, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
         } else {

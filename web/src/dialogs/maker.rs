@@ -77,7 +77,7 @@ impl Component for ExerciseMaker {
 
     fn create(cx: &Context<Self>) -> Self {
         let stored = browser::load(STORAGE_KEY).and_then(|text| from_text::<Draft>(&text).ok());
-        Self::of(
+        Self::new(
             stored.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(capture_run(cx.props()))),
             cx.props(),
         )
@@ -100,7 +100,8 @@ impl Component for ExerciseMaker {
                 cx.link().send_future(async move {
                     let is_copied = is_copied.await;
                     Msg::Finished(
-                        lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
+                        lang.translate(if is_copied { Text::EmbedDialogCopied } else { Text::EmbedDialogNotCopied })
+                            .to_owned(),
                     )
                 });
             }
@@ -129,14 +130,16 @@ impl Component for ExerciseMaker {
 
 fn capture_run(scene: &Scene) -> CapturedRun {
     let title = still::title(&scene.frame, scene.ui.lang);
-    CapturedRun::of(&scene.frame.session(), title)
+    CapturedRun::from_session(&scene.frame.session(), title)
 }
 
 impl ExerciseMaker {
-    /*>>new*/ fn of(draft: Draft, scene: &Scene) -> Self {
+    fn new(draft: Draft, scene: &Scene) -> Self {
         let scenario = draft.run.parsed();
-        let mut roles: Vec<_> =
-            Role::ALL.into_iter().filter(|role| scenario.as_ref().is_some_and(|scenario| scenario.suits(*role))).collect();
+        let mut roles: Vec<_> = Role::ALL
+            .into_iter()
+            .filter(|role| scenario.as_ref().is_some_and(|scenario| scenario.suits(*role)))
+            .collect();
         if let Some(index) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
             roles[..=index].rotate_right(1);
         }
@@ -160,7 +163,7 @@ impl ExerciseMaker {
         let mut draft = std::mem::take(&mut self.draft);
         edit(&mut draft);
         browser::store(STORAGE_KEY, &serde_json::to_string(&draft).unwrap_or_default());
-        *self = Self::of(draft, scene);
+        *self = Self::new(draft, scene);
     }
 
     fn yaml(&self) -> String {
@@ -170,8 +173,9 @@ impl ExerciseMaker {
     /// Renders whether the exercise is solvable, and the ways to distribute it.
     fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let status =
-            |default_text, code_text| scene.translate(if self.draft.code.is_some() { code_text } else { default_text }).to_owned();
+        let status = |default_text, code_text| {
+            scene.translate(if self.draft.code.is_some() { code_text } else { default_text }).to_owned()
+        };
         let (key, finding) = match &self.built {
             Err(error) => ("lacking", error.clone()),
             Ok((_, Solvability::SolvedWithoutInput)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
@@ -179,7 +183,7 @@ impl ExerciseMaker {
             Ok((_, Solvability::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
             Ok((_, Solvability::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Solvability::Answer(index, at))) => {
-                let choice = assignment.file().choices[*index].said(scene.ui.lang.tag());
+                let choice = assignment.file().choices[*index].description(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
             }
         };
@@ -194,7 +198,7 @@ impl ExerciseMaker {
 
     fn handouts(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
         let scene = cx.props();
-        let link = address::of_exercise(&assignment.link());
+        let link = address::exercise_url(&assignment.link());
         let handout = |label: Text, id: &'static str, text: String| {
             let name = format!("{}: {}", scene.translate(Text::MakeCopy), scene.translate(label));
             let value = text.clone();
@@ -211,7 +215,7 @@ impl ExerciseMaker {
                 { handout(Text::MakeLink, "make-link", link) }
                 { handout(Text::MakeFrame, "make-frame", self.iframe_snippet(assignment)) }
                 { handout(Text::MakeFile, "make-yaml", self.yaml()) }
-                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::QuoteSave, &[FILE]) }</button>
+                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::EmbedDialogSave, &[FILE]) }</button>
                 if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeCodeKeep) }</p> }
                 else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeep, &[assignment.name()]) }</p> }
             </>

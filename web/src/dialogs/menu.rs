@@ -65,7 +65,7 @@ fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> 
 
 fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
     let Some(action) = actions::action(key) else { return html! {} };
-    let availability = ActionContext::of(&scene.frame, &scene.ui).command(action);
+    let availability = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let title = availability.as_ref().err().cloned();
     let disabled = availability.is_err();
     let onclick = availability.map_or_else(|_| Callback::noop(), |command| close_and_send(scene, command));

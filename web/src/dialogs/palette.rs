@@ -28,9 +28,9 @@ const PAGE_STEP: usize = 10;
 #[derive(Clone)]
 enum Pick {
     /// An action, whose command is determined when the entry is chosen.
-    /*>>Action*/ Verb(&'static Action),
+    Action(&'static Action),
     /// A command, and the ID of the element to focus afterwards.
-    /*>>Navigate*/ Go(Box<Command>, String),
+    Navigate(Box<Command>, String),
     /// The address of a page of the site.
     Page(String),
 }
@@ -100,14 +100,14 @@ impl Component for Palette {
             Msg::Pick(index) => {
                 let Some(entry) = self.entries.get(index.unwrap_or(self.highlighted)) else { return false };
                 match &entry.pick {
-                    Pick::Verb(action) => {
-                        let Ok(command) = ActionContext::of(&scene.frame, &scene.ui).command(action) else {
+                    Pick::Action(action) => {
+                        let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(action) else {
                             return false;
                         };
                         scene.send(Command::CloseDialog);
                         scene.send(command);
                     }
-                    Pick::Go(command, focus_id) => {
+                    Pick::Navigate(command, focus_id) => {
                         scene.send(Command::CloseDialog);
                         scene.send((**command).clone());
                         browser::focus_soon(focus_id.clone());
@@ -176,8 +176,8 @@ impl Component for Palette {
 impl Palette {
     fn entry(&self, cx: &Context<Self>, index: usize, entry: &Entry) -> Html {
         let key = match entry.pick {
-            Pick::Verb(action) => action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> }),
-            Pick::Go(..) | Pick::Page(_) => None,
+            Pick::Action(action) => action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> }),
+            Pick::Navigate(..) | Pick::Page(_) => None,
         };
         html! {
             <li key={index} id={format!("entry-{index}")} role="option" aria-selected={(index == self.highlighted).to_string()}
@@ -198,16 +198,22 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })].push(entry);
         }
     };
-    let action_context = ActionContext::of(&scene.frame, &scene.ui);
+    let action_context = ActionContext::new(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
         let label = scene.translate(action.label).to_owned();
         let reason = action_context.command(action).err();
         let kind = scene.translate(Text::EntryVerb).to_owned();
-        add_entry(Entry { kind, label, alias: action.key, pick: Pick::Verb(action), reason });
+        add_entry(Entry { kind, label, alias: action.key, pick: Pick::Action(action), reason });
     }
     let mut add_target = |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
         let kind = scene.translate(kind).to_owned();
-        add_entry(Entry { kind, label, alias, pick: Pick::Go(Box::new(command), focus_id.to_owned()), reason: None });
+        add_entry(Entry {
+            kind,
+            label,
+            alias,
+            pick: Pick::Navigate(Box::new(command), focus_id.to_owned()),
+            reason: None,
+        });
     };
     for tab in panels::available_tabs(scene) {
         add_target(
@@ -227,9 +233,21 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         add_target(Text::EntryNode, worker.name.clone(), "", select(Selected::Worker(worker.id)), "subject");
     }
     if !view.classes.is_empty() {
-        add_target(Text::EntryNode, scene.translate(Text::Gateway).to_owned(), "gateway", select(Selected::Gateway), "subject");
+        add_target(
+            Text::EntryNode,
+            scene.translate(Text::Gateway).to_owned(),
+            "gateway",
+            select(Selected::Gateway),
+            "subject",
+        );
     }
-    add_target(Text::EntryNode, scene.translate(Text::System).to_owned(), "system", select(Selected::System), "subject");
+    add_target(
+        Text::EntryNode,
+        scene.translate(Text::System).to_owned(),
+        "system",
+        select(Selected::System),
+        "subject",
+    );
     for theme in Theme::ALL {
         let label = scene.fill(Text::Theme, &[scene.translate(theme.label())]);
         add_target(Text::EntryPage, label, theme.key(), Command::SetTheme(theme), "");

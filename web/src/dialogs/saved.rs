@@ -6,7 +6,7 @@ use super::database;
 use crate::browser::save;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::store::{self, Listing, StorageError};
-use crate::state::saved::{self, NAME_MAX, SavedRun, tab_locks, file, import};
+use crate::state::saved::{self, NAME_MAX, SavedRun, file, import, tab_locks};
 use crate::state::{Command, Scene, share};
 use crate::widgets::dialog::Modal;
 use crate::widgets::draft::DraftInput;
@@ -61,7 +61,7 @@ impl Component for SavedRunsDialog {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        read(cx);
+        load_listing(cx);
         Self {
             listing: None,
             error: None,
@@ -91,7 +91,7 @@ impl Component for SavedRunsDialog {
                     }
                     Err(error) => self.error = Some(error),
                 }
-                read(cx);
+                load_listing(cx);
             }
             Msg::Save => self.save(cx),
             Msg::Rename(id, name) => self.rename(cx, &id, &name),
@@ -112,7 +112,7 @@ impl Component for SavedRunsDialog {
             Msg::Deleted(run) => {
                 self.status = lang.fill(Text::SavedGone, &[&display_name(&run.0, lang)]);
                 self.deleted.push(*run);
-                read(cx);
+                load_listing(cx);
             }
             Msg::Restore => {
                 let Some((entry, text)) = self.deleted.pop() else { return false };
@@ -180,7 +180,7 @@ impl SavedRunsDialog {
     }
 
     fn saved(&self) -> impl Iterator<Item = &SavedRun> {
-        self.listing.iter().flat_map(|listing| &listing.entries).filter(|entry| entry.left.is_none())
+        self.listing.iter().flat_map(|listing| &listing.entries).filter(|entry| entry.closed_tab.is_none())
     }
 
     /// Runs the storage operation `work`, then shows its result and reloads the list.
@@ -228,7 +228,7 @@ impl SavedRunsDialog {
         let name = saved::free_name(&entry.localised_title(lang), &existing);
         let status = lang.fill(Text::SavedAs, &[&name]);
         self.run_then_reload(cx, async move {
-            store::put(&[(SavedRun { name, left: None, ..entry }, None)]).await.map(|()| status)
+            store::put(&[(SavedRun { name, closed_tab: None, ..entry }, None)]).await.map(|()| status)
         });
     }
 
@@ -244,8 +244,8 @@ impl SavedRunsDialog {
                 runs_with_links.push((entry, text));
             }
             let (text, name) = match &runs_with_links[..] {
-                [(entry, text)] if is_single => (text.clone(), file::name_of(&entry.name)),
-                all => (file::list(all), file::name_of(&format!("switchyard-{}", browser::today()))),
+                [(entry, text)] if is_single => (text.clone(), file::file_name(&entry.name)),
+                all => (file::serialise_list(all), file::file_name(&format!("switchyard-{}", browser::today()))),
             };
             save::text(&text, &name).map_err(StorageError::Failed)?;
             Ok(lang.fill(Text::FileSaved, &[&name]))
@@ -255,27 +255,27 @@ impl SavedRunsDialog {
     fn lists(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let Some(listing) = &self.listing else { return html! {} };
-        let (autosaves, saved): (Vec<_>, Vec<_>) = listing.entries.iter().partition(|entry| entry.left.is_some());
+        let (autosaves, saved): (Vec<_>, Vec<_>) = listing.entries.iter().partition(|entry| entry.closed_tab.is_some());
         html! {
             <>
                 if saved.is_empty() {
                     <p class="soft saved-none" data-testid="saved-none">{ scene.translate(Text::SavedNone) }</p>
                 } else {
-                    <ul class="branch-list" data-testid="saved-list" aria-label={scene.translate(Text::SavedRuns)}>{ for saved.into_iter().map(|entry| self.line(cx, entry)) }</ul>
+                    <ul class="branch-list" data-testid="saved-list" aria-label={scene.translate(Text::SavedRuns)}>{ for saved.into_iter().map(|entry| self.row(cx, entry)) }</ul>
                 }
                 if listing.unreadable_count > 0 {
                     <p class="bad">{ scene.ui.lang.count(listing.unreadable_count as u64, Text::SavedUnreadOne, Text::SavedUnread) }</p>
                 }
                 if !autosaves.is_empty() {
                     <h3>{ scene.translate(Text::LeftTitle) }</h3>
-                    <ul class="branch-list" data-testid="left-list" aria-label={scene.translate(Text::LeftTitle)}>{ for autosaves.into_iter().map(|entry| self.line(cx, entry)) }</ul>
+                    <ul class="branch-list" data-testid="left-list" aria-label={scene.translate(Text::LeftTitle)}>{ for autosaves.into_iter().map(|entry| self.row(cx, entry)) }</ul>
                 }
             </>
         }
     }
 
     /// Renders the row for one stored run.
-    /*>>row*/ fn line(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
+    fn row(&self, cx: &Context<Self>, entry: &SavedRun) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let lang = scene.ui.lang;
@@ -289,7 +289,7 @@ impl SavedRunsDialog {
                     { scene.translate(text) }</button>
             }
         };
-        let saved = entry.left.is_none();
+        let saved = entry.closed_tab.is_none();
         let open = if saved { Text::Open } else { Text::Continue };
         let fetch = Command::Saved(SaveCommand::Fetch(Box::new(entry.clone())));
         let onchange = {
@@ -330,15 +330,18 @@ impl SavedRunsDialog {
 }
 
 /// Loads the list of stored runs, excluding the autosaves of open tabs, this one included.
-/*>>load_listing*/ fn read(cx: &Context<SavedRunsDialog>) {
+fn load_listing(cx: &Context<SavedRunsDialog>) {
     let link = cx.link().clone();
     spawn_local(async move {
         let listed = store::entries().await;
-        let open_tab_ids = tab_locks::ids().await;
+        let open_tab_ids = tab_locks::open_tab_ids().await;
         let listed = listed.map(|mut listing| {
             let fragment = address::fragment();
             listing.entries.retain(|entry| {
-                entry.left.as_ref().is_none_or(|closed_tab| !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment))
+                entry
+                    .closed_tab
+                    .as_ref()
+                    .is_none_or(|closed_tab| !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment))
             });
             listing
         });
@@ -348,13 +351,13 @@ impl SavedRunsDialog {
 
 /// Returns the name to show for `entry`. Autosaves and unnamed runs use their scenario's title.
 fn display_name(entry: &SavedRun, lang: Lang) -> String {
-    if entry.left.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
+    if entry.closed_tab.is_some() || entry.name.is_empty() { entry.localised_title(lang) } else { entry.name.clone() }
 }
 
 /// Returns the current scenario's title, which is the default name of a saved run.
 fn title(scene: &Scene) -> String {
     let run = share::link_of(&scene.frame.session(), &scene.ui);
-    SavedRun::of(&run, String::new(), "", 0).localised_title(scene.ui.lang)
+    SavedRun::new(&run, String::new(), "", 0).localised_title(scene.ui.lang)
 }
 
 /// Returns the message that imports the files chosen in a file input.

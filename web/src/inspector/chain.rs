@@ -31,14 +31,15 @@ pub(super) fn CauseChain(props: &Props) -> Html {
     let explained = *explained;
     let frame = &scene.frame;
     let causal_chain = use_memo((frame.run_id, frame.branch, explained), |_| chain(&frame.session(), explained));
-    let violation_steps = use_memo((frame.run_id, frame.branch, explained), |_| causes::of_violation(&frame.trace(), explained));
+    let violation_steps =
+        use_memo((frame.run_id, frame.branch, explained), |_| causes::explain_violation(&frame.trace(), explained));
     let Some(causal_chain) = causal_chain.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
             <h3 aria-level="2">{ scene.translate(Text::WhyChain) }</h3>
             if let Some(steps) = &*violation_steps {
                 if let Some(rule) = mistake_question(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
-                <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
+                <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| cause_row(scene, EdgeKind::Cause, *seq, false)) }</ol>
                 <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ cause_chain(scene, causal_chain) }</details>
             } else {
                 { event(scene, explained) }
@@ -76,7 +77,7 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
     let (middle, tail) = rest.split_at(rest.len().saturating_sub(TAIL_STEPS));
     html! {
         <ol class="thread">
-            { for side_cause.map(|side_cause| aside(scene, side_cause)) }
+            { for side_cause.map(|side_cause| side_cause_row(scene, side_cause)) }
             { for head.iter().map(|(edge_kind, link)| step(scene, *edge_kind, link)) }
             if !middle.is_empty() {
                 <li class="more">
@@ -93,15 +94,15 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
 }
 
 fn step(scene: &Scene, edge_kind: EdgeKind, link: &Link) -> Html {
-    html! { <>{ line(scene, edge_kind, link.seq, false) }{ for link.beside.map(|side_cause| aside(scene, side_cause)) }</> }
+    html! { <>{ cause_row(scene, edge_kind, link.seq, false) }{ for link.beside.map(|side_cause| side_cause_row(scene, side_cause)) }</> }
 }
 
 /// Renders a contributing event that the chain does not follow further.
-/*>>side_cause_row*/ fn aside(scene: &Scene, (edge_kind, seq): (EdgeKind, Seq)) -> Html {
-    line(scene, edge_kind, seq, true)
+fn side_cause_row(scene: &Scene, (edge_kind, seq): (EdgeKind, Seq)) -> Html {
+    cause_row(scene, edge_kind, seq, true)
 }
 
-/*>>cause_row*/ fn line(scene: &Scene, edge_kind: EdgeKind, seq: Seq, is_side_cause: bool) -> Html {
+fn cause_row(scene: &Scene, edge_kind: EdgeKind, seq: Seq, is_side_cause: bool) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
     let is_selected = scene.ui.selected_event == Some(seq);

@@ -21,7 +21,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let Some(event) = session.trace().get(seq) else { return html! {} };
     let (rule, count_text, candidates) = match (&event.kind, decision_reason(&event.kind)) {
         (_, Some(reason)) => {
-            let rule = RuleText::of(scene.ui.lang, reason.rule);
+            let rule = RuleText::new(scene.ui.lang, reason.rule);
             (rule, among_text(scene.ui.lang, reason.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {

@@ -34,7 +34,7 @@ pub(super) fn FunnelCard(props: &Props) -> Html {
     let cache = use_mut_ref(|| CachedFunnel::None);
     let mut cache = cache.borrow_mut();
     let session = scene.frame.session();
-    let key = (session.edition(), *seq);
+    let key = (session.revision(), *seq);
     if cache.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
         *cache = session.funnel(*seq).map(|funnel| (key, Rc::new(funnel)));
     }

@@ -39,7 +39,7 @@ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
 
 /// Renders a button for each action in `keys`. An unavailable action shows the reason in its tooltip.
 pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
-    let action_context = ActionContext::of(&scene.frame, &scene.ui);
+    let action_context = ActionContext::new(&scene.frame, &scene.ui);
     let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
         let availability = action_context.command(action);
         let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
@@ -80,7 +80,7 @@ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
             { for tasks.iter().take(TASKS_MAX).map(|task| html! {
                 <li key={task.id.0}>
                     <button onclick={scene.on(Command::Select(Selected::Task(task.id)))}>
-                        <span class={format!("chip c-{}", Chip::of(task, now).class)}></span>
+                        <span class={format!("chip c-{}", Chip::new(task, now).class)}></span>
                         <span>{ &task.name }</span>
                         <span class="soft">{ format_duration(task.remaining) }</span>
                     </button>

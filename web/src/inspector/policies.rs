@@ -71,7 +71,7 @@ pub(crate) struct PolicyTable {
 }
 
 impl PolicyTable {
-    /*>>for_family*/ pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
+    pub(crate) fn for_family<F: Family>(lang: Lang, key: &str) -> Option<Self> {
         let entry = F::entry_of(key)?;
         let script = (key == script::KEY).then_some(entry);
         Some(Self {
@@ -98,33 +98,33 @@ struct FamilyOptions {
 }
 
 impl FamilyOptions {
-    /*>>new*/ fn of(family: PolicyFamily, lang: Lang, key: &str) -> Option<Self> {
+    fn new(family: PolicyFamily, lang: Lang, key: &str) -> Option<Self> {
         Some(match family {
             PolicyFamily::Queue => Self {
                 label: Text::QueueDiscipline,
                 id: "queue-policy",
-                table: PolicyTable::of::<Queue>(lang, key)?,
+                table: PolicyTable::for_family::<Queue>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetQueue),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetQueue),
             },
             PolicyFamily::Place => Self {
                 label: Text::PlacementRule,
                 id: "place-policy",
-                table: PolicyTable::of::<Place>(lang, key)?,
+                table: PolicyTable::for_family::<Place>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPlace),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPlace),
             },
             PolicyFamily::Balance => Self {
                 label: Text::Balancer,
                 id: "balance-policy",
-                table: PolicyTable::of::<Balance>(lang, key)?,
+                table: PolicyTable::for_family::<Balance>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetBalance),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetBalance),
             },
             PolicyFamily::Predict => Self {
                 label: Text::Predictor,
                 id: "predict-policy",
-                table: PolicyTable::of::<Predict>(lang, key)?,
+                table: PolicyTable::for_family::<Predict>(lang, key)?,
                 choose: |key| Policy::new(key).map(Input::SetPredict),
                 adjust: |policy, key, value| with_param(policy, key, value).map(Input::SetPredict),
             },
@@ -155,13 +155,13 @@ pub struct Props {
 }
 
 /// Number of leading parameters that stay visible when `uses_pickers` is set.
-/*>>VISIBLE_PARAMS*/ const PICKED_PARAMS: usize = 2;
+const VISIBLE_PARAMS: usize = 2;
 
 /// Renders a selector for a policy family, and controls for the chosen policy's parameters.
 #[component]
 pub fn Chooser(props: &Props) -> Html {
     let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
-    let Some(options) = FamilyOptions::of(*family, *lang, policy.key) else { return html! {} };
+    let Some(options) = FamilyOptions::new(*family, *lang, policy.key) else { return html! {} };
     let FamilyOptions { label, id, table, choose, adjust } = options;
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
     let onchange = filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
@@ -183,7 +183,7 @@ pub fn Chooser(props: &Props) -> Html {
         })
     };
     let is_visible = |param: &&Param| {
-        let is_first = table.params.iter().take(PICKED_PARAMS).any(|first| first.key == param.key);
+        let is_first = table.params.iter().take(VISIBLE_PARAMS).any(|first| first.key == param.key);
         prefix.is_none() || *uses_pickers && (is_first || pinned.contains(&param.key))
     };
     let (shown, folded): (Vec<_>, Vec<_>) = table.params.iter().partition(is_visible);
@@ -210,10 +210,10 @@ pub fn Chooser(props: &Props) -> Html {
 /// Returns a view of the policy that `input` activates, if it sets a queue, balance, placement or prediction policy.
 pub fn input_policy_view(input: &Input) -> Option<PolicyView> {
     match input {
-        Input::SetQueue(policy) => Some(PolicyView::of(policy)),
-        Input::SetBalance(policy) => Some(PolicyView::of(policy)),
-        Input::SetPlace(policy) => Some(PolicyView::of(policy)),
-        Input::SetPredict(policy) => Some(PolicyView::of(policy)),
+        Input::SetQueue(policy) => Some(PolicyView::from_policy(policy)),
+        Input::SetBalance(policy) => Some(PolicyView::from_policy(policy)),
+        Input::SetPlace(policy) => Some(PolicyView::from_policy(policy)),
+        Input::SetPredict(policy) => Some(PolicyView::from_policy(policy)),
         _ => None,
     }
 }

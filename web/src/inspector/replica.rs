@@ -1,7 +1,7 @@
 //! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
-use super::parts::{action_buttons, fact, heading, node_actions};
 use super::decision_card;
+use super::parts::{action_buttons, fact, heading, node_actions};
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
@@ -33,7 +33,8 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
     let summary = match health {
         Some(health) => scene.translate(health).to_owned(),
-        None => vocabulary.fill(Text::RoleInTerm, &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)]),
+        None => vocabulary
+            .fill(Text::RoleInTerm, &[vocabulary.role_label(node), &vocabulary.term_label(node.replica.current_term)]),
     };
     let main_actions: &[&'static str] = match node.health {
         Health::Crashed if node.repairing => &["crash"],

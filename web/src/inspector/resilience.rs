@@ -134,22 +134,40 @@ impl ResilienceForm<'_> {
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
         let slot = |index: usize| {
-            let current = policies.get(index).map(PolicyView::of);
+            let current = policies.get(index).map(PolicyView::from_policy);
             let stack = policies.to_vec();
-            let table = PolicyTable::of::<F>(self.lang, current.as_ref().map_or(F::TABLE[0].key, |current| current.key))?;
+            let table = PolicyTable::for_family::<F>(
+                self.lang,
+                current.as_ref().map_or(F::TABLE[0].key, |current| current.key),
+            )?;
             let edit = filter_callback(&self.emit, move |edit| {
                 let replacement = match edit {
                     Edit::Key(key) => Policy::new(&key),
-                    Edit::Param(key, value) => Some(with_param(&PolicyView::of(stack.get(index)?), key, value)?),
+                    Edit::Param(key, value) => {
+                        Some(with_param(&PolicyView::from_policy(stack.get(index)?), key, value)?)
+                    }
                 };
-                input(stack[..index].iter().cloned().chain(replacement).chain(stack.iter().skip(index + 1).cloned()).collect())
+                input(
+                    stack[..index]
+                        .iter()
+                        .cloned()
+                        .chain(replacement)
+                        .chain(stack.iter().skip(index + 1).cloned())
+                        .collect(),
+                )
             });
             let none_label = (max > 1 || current.is_none()).then_some(if index > 0 && current.is_none() {
                 Text::AddPolicy
             } else {
                 Text::NoPolicy
             });
-            Some(self.slot((label, format!("{}{}-{index}", self.prefix, F::NAME)), &table, current.as_ref(), none_label, &edit))
+            Some(self.slot(
+                (label, format!("{}{}-{index}", self.prefix, F::NAME)),
+                &table,
+                current.as_ref(),
+                none_label,
+                &edit,
+            ))
         };
         html! { <div class="family">{ for (0..max.min(policies.len() + 1)).filter_map(slot) }</div> }
     }
@@ -165,7 +183,8 @@ impl ResilienceForm<'_> {
     ) -> Html {
         let lang = self.lang;
         let key = current.map_or("", |current| current.key);
-        let choices = none_label.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
+        let choices =
+            none_label.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
         let values = current.map_or(&[][..], |current| &current.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {

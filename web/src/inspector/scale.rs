@@ -42,7 +42,7 @@ pub(super) struct Scale {
     open: bool,
     scenario: Option<Scenario>,
     costs: Vec<MessageCost>,
-    /*>>measure_timer*/ next: Option<Timeout>,
+    measure_timer: Option<Timeout>,
 }
 
 impl Component for Scale {
@@ -51,7 +51,7 @@ impl Component for Scale {
 
     fn create(cx: &Context<Self>) -> Self {
         let _ = cx;
-        Self { open: false, scenario: library::builtin(0), costs: Vec::new(), next: None }
+        Self { open: false, scenario: library::builtin(0), costs: Vec::new(), measure_timer: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -110,7 +110,7 @@ impl Scale {
         // Wait longer during playback, to leave time for the run.
         let delay_ms = if cx.props().scene.frame.playing { 120 } else { 10 };
         let has_next = self.open && self.costs.len() < SIZES.len();
-        self.next = has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
+        self.measure_timer = has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
     }
 
     fn curve(&self, scene: &Scene, workers: u16) -> Html {

@@ -14,7 +14,7 @@ use yew::{Html, classes, html};
 /// Renders the inspector for the service `id`.
 pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     let Some(service) = scene.frame.service(id) else { return html! {} };
-    let (_, sign, label) = ServiceHealth::of(scene, service).appearance();
+    let (_, sign, label) = ServiceHealth::from_service(scene, service).appearance();
     let containers: Vec<_> = scene.frame.view.containers.iter().filter(|container| container.service == id).collect();
     let waiting = containers.iter().find(|container| !container.ruled_out.is_empty());
     let action_keys: &[&'static str] = match service.kind {
@@ -30,7 +30,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
             if !service.depends_on.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DependsOn) }</h3>
-                    { needs(scene, service) }
+                    { dependencies(scene, service) }
                 </section>
             }
             if let Some(container) = waiting {
@@ -67,7 +67,7 @@ fn facts(scene: &Scene, service: &ServiceView) -> Html {
     }
 }
 
-/*>>dependencies*/ fn needs(scene: &Scene, service: &ServiceView) -> Html {
+fn dependencies(scene: &Scene, service: &ServiceView) -> Html {
     html! {
         <ul class="needs-list">
             { for service.depends_on.iter().map(|dependency| {

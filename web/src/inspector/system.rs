@@ -97,7 +97,7 @@ fn actions(scene: &Scene) -> Html {
     html! {
         <section>
             <h3>{ scene.translate(Text::Actions) }</h3>
-            { action_buttons(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_VERBS }) }
+            { action_buttons(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_ACTIONS }) }
             if !classes.is_empty() {
                 <h3>{ scene.translate(Text::SubmitTasks) }</h3>
                 <SubmitForm {classes} lang={scene.ui.lang} emit={scene.emit.clone()} />
@@ -113,7 +113,7 @@ const MESSAGES_MAX: usize = 16;
 const LINK_MESSAGES_MAX: usize = 3;
 
 /// Keys of the actions on a replicated control plane as a whole.
-/*>>CONTROL_ACTIONS*/ const CONTROL_VERBS: &[&str] = &[
+const CONTROL_ACTIONS: &[&str] = &[
     "crash-leader",
     "halves",
     "heal",
@@ -141,8 +141,9 @@ fn invariants(scene: &Scene) -> Html {
     let applies = |invariant: &Invariant| {
         scene.frame.picture_kind != PictureKind::Paxos || !is_about_leaders(invariant) || violated == Some(*invariant)
     };
-    let is_guaranteed =
-        |invariant: &Invariant| Invariant::COMMON.contains(invariant) && applies(invariant) || protocol_invariants.contains(invariant);
+    let is_guaranteed = |invariant: &Invariant| {
+        Invariant::COMMON.contains(invariant) && applies(invariant) || protocol_invariants.contains(invariant)
+    };
     let violated_assumptions = if violated.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
@@ -150,9 +151,9 @@ fn invariants(scene: &Scene) -> Html {
             <ul class="promises" data-testid="promises">
                 { for Invariant::ALL.into_iter().filter(is_guaranteed).map(|invariant| {
                     let (class, sign, state) = if violated == Some(invariant) {
-                       ("broken", "✕", Text::PromiseBroken)
+                       ("broken", "✕", Text::GuaranteeBroken)
                    } else {
-                       ("holds", "✓", Text::PromiseHolds)
+                       ("holds", "✓", Text::GuaranteeHolds)
                    };
                     html! {
                         <li class={class} title={scene.translate(state)}>

@@ -1,8 +1,8 @@
 //! The inspector of a task: status, decisions and history.
 
+use super::decision_card;
 use super::funnel::placement_preview;
 use super::parts::{fact, heading};
-use super::decision_card;
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
@@ -66,9 +66,12 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
         TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
     let task = &detail.task;
-    let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)].into_iter().filter(|(_, resource)| task.demand[*resource] > 0.0);
-    let demands: Vec<_> =
-        demands.map(|(name, resource)| format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name))).collect();
+    let demands = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)]
+        .into_iter()
+        .filter(|(_, resource)| task.demand[*resource] > 0.0);
+    let demands: Vec<_> = demands
+        .map(|(name, resource)| format!("{} {}", format_trimmed(task.demand[resource], 2), scene.translate(name)))
+        .collect();
     html! {
         <>
             <header class="subject">

@@ -1,8 +1,8 @@
 //! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
-use super::parts::{action_buttons, fact, heading, node_actions, tasks};
 use super::decision_card;
+use super::parts::{action_buttons, fact, heading, node_actions, tasks};
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
@@ -38,7 +38,8 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         Health::Crashed => vec!["restart", "remove"],
         Health::Removed => vec![],
     };
-    let containers: Vec<_> = scene.frame.view.containers.iter().filter(|container| container.node == Some(id)).collect();
+    let containers: Vec<_> =
+        scene.frame.view.containers.iter().filter(|container| container.node == Some(id)).collect();
     if !scene.frame.view.services.is_empty() && worker.health != Health::Removed {
         action_keys.push(if worker.cordoned { "uncordon" } else { "drain" });
     }

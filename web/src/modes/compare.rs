@@ -55,7 +55,9 @@ pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
 /// Returns CSS that outlines the tasks whose location or running state differs between the branches.
 fn task_style(contrast: &Contrast) -> String {
     let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about_attribute(Selected::Task(*task)));
-    let selectors = marks.flat_map(|subject_key| [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{subject_key}\"]")));
+    let selectors = marks.flat_map(|subject_key| {
+        [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{subject_key}\"]"))
+    });
     match selectors.collect::<Vec<_>>() {
         selectors if selectors.is_empty() => String::new(),
         selectors => selectors.join(",") + "{outline:1.5px dotted var(--ink);outline-offset:1px}",
@@ -63,7 +65,7 @@ fn task_style(contrast: &Contrast) -> String {
 }
 
 /// Renders the badge "A" or "B" for the branch at `index`.
-/*>>side_badge*/ fn letter(index: usize) -> Html {
+fn side_badge(index: usize) -> Html {
     html! { <span class={format!("letter r-{index}")} aria-hidden="true">{ ["A", "B"][index] }</span> }
 }
 
@@ -89,7 +91,7 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
             if let Some(BranchPoint { events, at: diverged_at, .. }) = &compared.branch_point {
                 <p class="firsts"><span class="soft">{ scene.fill(Text::PartsFirst, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(index, event)| html! {
-                        <span class="first-event">{ letter(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span>{ describe_event(scene, event.as_ref(), *diverged_at) }</span>
+                        <span class="first-event">{ side_badge(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span>{ describe_event(scene, event.as_ref(), *diverged_at) }</span>
                     }) }
                 </p>
             } else {
@@ -115,7 +117,7 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
     let label = scene.fill(Text::CompareColumn, &[name, &counts[0], &counts[1], &counts[2]]);
     html! {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][index])} data-now={view.now.0.to_string()} aria-label={label}>
-            <h3>{ letter(index) }<span class="future-name">{ name }</span>
+            <h3>{ side_badge(index) }<span class="future-name">{ name }</span>
                 if index == 1 {
                     <button class="plain boxed" data-testid="swap" onclick={scene.on(Command::SwitchBranch(scene.frame.branch))}>{ scene.translate(Text::CompareSwap) }</button>
                 }
@@ -193,7 +195,7 @@ fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Ht
         <li key={metric.figure} data-testid="figure-differs">
             <span class="soft">{ metric_name(scene, metric.figure) }</span>
             { for [metric.here, metric.there].into_iter().enumerate().map(|(index, branch_value)| html! {
-                <>{ letter(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span><b>{ value(branch_value) }</b></>
+                <>{ side_badge(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span><b>{ value(branch_value) }</b></>
             }) }
             <i>{ sign }{ value(gap) }</i>
         </li>

@@ -47,7 +47,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
                 <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
             </header>
             <div class="say">
-                <p>{ file.task.say(tag) }</p>
+                <p>{ file.task.translate(tag) }</p>
                 { student(scene, active) }
                 if let Some(code) = active.earlier_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
@@ -68,12 +68,12 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
 pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
     hints.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
         let label = scene.translate(if index == 0 { Text::TaskHint } else { Text::TaskNextHint });
-        html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.say(scene.ui.lang.tag()) }</p>{ next }</div></details> }
+        html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.translate(scene.ui.lang.tag()) }</p>{ next }</div></details> }
     })
 }
 
 /// Returns the current value of the metric in `goal`, if the goal is a single comparison with a number.
-/*>>current_value*/ fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
+fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 only tests whether something happened, which the goal's tick already shows.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
     let value = expect::measured(&scene.frame.view, scene.frame.session().world(), metric)?;
@@ -89,11 +89,11 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
     };
     let at = match status {
         GoalStatus::Reached(Some(at)) => Some(format_time(at)),
-        _ => present_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
+        _ => current_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>
-            <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ goal.said(scene.ui.lang.tag()) }
+            <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ goal.description(scene.ui.lang.tag()) }
             if let Some(at) = at { <small>{ at }</small> }
         </li>
     }
@@ -126,7 +126,7 @@ fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
         spawn_local(async move {
             let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
             emit.emit(Command::ShowNote(lang.translate(if is_copied {
-                Text::QuoteCopied
+                Text::EmbedDialogCopied
             } else {
                 Text::TaskNotCopied
             })));

@@ -18,7 +18,7 @@ use switchyard::jobs::table::{self, Fault, number};
 use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 use yew::{Html, classes, html};
 
 /// Returns the textbook's short name for `method`, followed by its full name.
@@ -37,7 +37,7 @@ pub fn names(method: Method) -> [Text; 2] {
 }
 
 /// Returns the subtitle for `method`: the setting that determines its chart, such as the quantum.
-/*>>setting_summary*/ pub fn rule_of(lang: Lang, method: Method, settings: &Settings) -> String {
+pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> String {
     let rules = &settings.rules;
     match method.discipline() {
         _ if method == Method::Feedback => lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)]),
@@ -84,17 +84,18 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let (set, row_indices) = jobs.job_set();
     let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
     let solutions: Vec<_> = methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
-    let chosen = solutions.iter().find(|(method, _)| *method == jobs.method).and_then(|(_, solution)| solution.as_ref());
+    let chosen =
+        solutions.iter().find(|(method, _)| *method == jobs.method).and_then(|(_, solution)| solution.as_ref());
     let end =
         solutions.iter().filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end())).max().unwrap_or_default();
-    let axis = Axis::to(end);
+    let axis = Axis::ending_at(end);
     html! {
         <>
             <div class="jobs-given">
                 <h2>{ scene.translate(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }
                 { settings::settings(scene, jobs, &set, &Method::ALL) }
-                { files(scene, jobs) }
+                { action_buttons(scene, jobs) }
             </div>
             if set.jobs.is_empty() {
                 <p class="jobs-none soft">{ scene.translate(Text::JobsNone) }</p>
@@ -113,7 +114,7 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     }
 }
 
-/*>>action_buttons*/ fn files(scene: &Scene, jobs: &JobTable) -> Html {
+fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
         html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.translate(label) }</button> }
     };
@@ -136,7 +137,7 @@ fn homework(lang: Lang, jobs: &JobTable) -> String {
     let rows: Vec<_> =
         table::rows_of(&jobs.job_set().0).iter().map(|row| row.join("\t").trim_end().to_owned()).collect();
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
-    let page = Place::Guide.address(lang).replace("index.html", "homework.html");
+    let page = SiteSection::Guide.address(lang).replace("index.html", "homework.html");
     let Settings { rules: Rules { quantum, arrival_first, larger_first }, next_burst, preempted_to_back, .. } =
         jobs.settings;
     let policy = jobs.method.key();
@@ -159,8 +160,10 @@ fn compare(
     solutions: &[(Method, Option<Solution>)],
     axis: &Axis,
 ) -> Html {
-    let schedules: Vec<_> =
-        solutions.iter().map(|(method, solution)| (*method, solution.as_ref().map(|solution| &solution.schedule))).collect();
+    let schedules: Vec<_> = solutions
+        .iter()
+        .map(|(method, solution)| (*method, solution.as_ref().map(|solution| &solution.schedule)))
+        .collect();
     let min_waiting = schedules
         .iter()
         .filter_map(|(_, schedule)| Some(schedule.as_ref()?.mean(|job| job.waiting)))
@@ -178,7 +181,7 @@ fn compare(
             <tr {key} class={classes!(current.then_some("chosen"))} data-testid={format!("jobs-{key}")}>
                 <th scope="row">
                     <button class="link" aria-pressed={current.to_string()} title={scene.translate(full_name)} onclick={choose.clone()}>{ scene.translate(name) }</button>
-                    <small>{ rule_of(scene.ui.lang, *method, &jobs.settings) }</small>
+                    <small>{ setting_summary(scene.ui.lang, *method, &jobs.settings) }</small>
                 </th>
                 <td class="jobs-strip" onclick={choose}>
                     if let Some(schedule) = schedule { { chart::strip(set, row_indices, schedule, axis) } }

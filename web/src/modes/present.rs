@@ -152,7 +152,7 @@ fn leadership_changes(frame: &Frame, lang: Lang) -> String {
         return caption(frame, lang).text;
     };
     // The question already mentions the crash, so show its consequence instead.
-    let crashed = frame.view.control.iter().any(|node| text == lang.fill(Text::StoryCrashed, &[&node.name]));
+    let crashed = frame.view.control.iter().any(|node| text == lang.fill(Text::CaptionCrashed, &[&node.name]));
     if crashed { detail } else { text }
 }
 
@@ -163,10 +163,10 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     let name = wording::site_name(frame, lang, event.site);
     match &event.kind {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {
-            text: lang.fill(Text::StoryLeadsAlone, &[&name]),
+            text: lang.fill(Text::CaptionLeadsAlone, &[&name]),
             detail: match voters_for(frame, lang, event) {
                 voters if voters.is_empty() => wording::task_summary(frame, lang),
-                voters => lang.fill(Text::StoryWon, &[&voters]),
+                voters => lang.fill(Text::CaptionWon, &[&voters]),
             },
         },
         EventKind::TaskStarted { task, .. } => StageCaption {
@@ -176,7 +176,7 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
         },
         EventKind::ReplicaCrashed { .. } => {
             let detail = wording::status::after_crash(frame, lang);
-            StageCaption { text: lang.fill(Text::StoryCrashed, &[&name]), detail }
+            StageCaption { text: lang.fill(Text::CaptionCrashed, &[&name]), detail }
         }
         _ => StageCaption { text: wording::headline(frame, lang, event), detail: wording::task_summary(frame, lang) },
     }
@@ -215,7 +215,7 @@ fn footer(scene: &Scene) -> Html {
 
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = actions::action(key) else { return html! {} };
-    let command = ActionContext::of(&scene.frame, &scene.ui).command(action);
+    let command = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let icon_name = match key {
         "cue-back" => "step-back",
         "cue-on" => "step",

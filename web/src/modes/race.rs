@@ -81,11 +81,15 @@ struct SharedAxes {
 }
 
 impl SharedAxes {
-    /*>>new*/ fn of(frame: &Frame, lanes: &[LaneState]) -> Self {
+    fn new(frame: &Frame, lanes: &[LaneState]) -> Self {
         let simulated_until = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
         let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
-        let window = Window::of(now, ticks::timeline_end(simulated_until).min(frame.timeline_end.max(simulated_until)), max_spans);
+        let window = Window::around(
+            now,
+            ticks::timeline_end(simulated_until).min(frame.timeline_end.max(simulated_until)),
+            max_spans,
+        );
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
         let longest_queue = waiting.copied().fold(0.0, f32::max);
         let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
@@ -97,8 +101,8 @@ impl SharedAxes {
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneState]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
-    let axes = SharedAxes::of(&scene.frame, &lanes);
-    let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
+    let axes = SharedAxes::new(&scene.frame, &lanes);
+    let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::from_view(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
     let is_removable = race.lane_choices.len() > LANES_MIN;
     html! {

@@ -51,7 +51,7 @@ fn Editor(Props { scene, state }: &Props) -> Html {
             <Stylesheet text={STYLESHEET} />
             <header class="desk-head">
                 if let Some(active_exercise) = active_exercise {
-                    <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.say(scene.ui.lang.tag()) }</p>
+                    <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.translate(scene.ui.lang.tag()) }</p>
                 } else {
                     <h2 data-testid="lead">{ scene.translate(role_texts(role)[1]) }</h2>
                     { roles(scene, role) }
@@ -143,7 +143,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
 
 fn roles(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
-        Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::selected_value(&event)?)?)))
+        Some(Command::Script(ScriptRequest::Sample(Role::from_key(&browser::selected_value(&event)?)?)))
     });
     html! {
         <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
@@ -157,7 +157,8 @@ fn roles(scene: &Scene, current: Role) -> Html {
 
 fn examples(scene: &Scene, state: &EditorState) -> Html {
     let role = state.role;
-    let current_key = role.examples().find(|example| *example.source == *state.source).map_or("", |example| example.key);
+    let current_key =
+        role.examples().find(|example| *example.source == *state.source).map_or("", |example| example.key);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
         Some(Command::Script(ScriptRequest::Try(role.examples().find(|example| example.key == key)?.source.into())))
@@ -174,8 +175,11 @@ fn examples(scene: &Scene, state: &EditorState) -> Html {
 }
 
 fn download(scene: &Scene, state: &EditorState) -> Html {
-    let name = format!("{}.rhai", scene.ui.exercise.as_ref().map_or(state.role.key(), |active_exercise| active_exercise.assignment.name()));
-    let label = scene.fill(Text::QuoteSave, &[&name]);
+    let name = format!(
+        "{}.rhai",
+        scene.ui.exercise.as_ref().map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
+    );
+    let label = scene.fill(Text::EmbedDialogSave, &[&name]);
     let source = Rc::clone(&state.source);
     let emit = scene.emit.clone();
     let onclick = move |_| {

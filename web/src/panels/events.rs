@@ -54,7 +54,7 @@ impl Kind {
         (Self::Resilience, Text::Resilience),
     ];
 
-    /*>>from_event_kind*/ fn of(kind: &EventKind) -> Self {
+    fn from_event_kind(kind: &EventKind) -> Self {
         match kind {
             EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
                 Self::Messages
@@ -152,7 +152,7 @@ fn scopes(scene: &Scene) -> Vec<(Scope, String)> {
 
 impl Filter {
     fn matches(&self, scene: &Scene, event: &Event) -> bool {
-        (self.kind == Kind::All || self.kind == Kind::of(&event.kind))
+        (self.kind == Kind::All || self.kind == Kind::from_event_kind(&event.kind))
             && self.scope.matches(event)
             && (self.query.is_empty()
                 || wording::sentence(&scene.frame, scene.ui.lang, event).to_ascii_lowercase().contains(&self.query))
@@ -193,7 +193,7 @@ impl Component for Events {
         let line_height = if browser::is_touch_device() { TOUCH_LINE_HEIGHT } else { LINE_HEIGHT };
         let mut events =
             Self { filter, scan, list, line_height, visible_range: (0, 16), follows: true, last_scroll_top: -1 };
-        events.find(cx);
+        events.scan_new_events(cx);
         events
     }
 
@@ -213,7 +213,7 @@ impl Component for Events {
             Msg::Drawn => return true,
         }
         self.scan.restart();
-        self.find(cx);
+        self.scan_new_events(cx);
         self.follows = true;
         true
     }
@@ -237,7 +237,7 @@ impl Component for Events {
             self.filter.scope = Scope::Selected(selection);
             self.scan.restart();
         }
-        self.find(cx);
+        self.scan_new_events(cx);
         true
     }
 
@@ -269,7 +269,7 @@ impl Events {
     }
 
     /// Applies the filter to the events added since the last scan.
-    /*>>scan_new_events*/ fn find(&mut self, cx: &Context<Self>) {
+    fn scan_new_events(&mut self, cx: &Context<Self>) {
         let scene = cx.props();
         let filter = &self.filter;
         self.scan.update(&scene.frame, |event| filter.matches(scene, event));
@@ -292,7 +292,8 @@ impl Events {
         });
         let selected_index = |event: &yew::Event| browser::selected_value(event)?.parse().ok();
         let on_kind_change = link.callback(move |event| Msg::Kind(selected_index(&event).unwrap_or(0)));
-        let on_scope_change = link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
+        let on_scope_change =
+            link.callback(move |event| Msg::Scope(browser::selected_value(&event).unwrap_or_default()));
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}

@@ -20,9 +20,9 @@ use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, html};
 
 /// The height of the time axis.
-/*>>AXIS_HEIGHT*/ const AXIS: f64 = 20.0;
+const AXIS_HEIGHT: f64 = 20.0;
 /// Target height of all lanes together, in pixels.
-/*>>CHART_HEIGHT*/ const CHART: u32 = 176;
+const CHART_HEIGHT: u32 = 176;
 /// Minimum height of one lane, in pixels.
 const LANE_HEIGHT_MIN: u32 = 9;
 /// Maximum height of one lane, in pixels.
@@ -39,14 +39,14 @@ pub fn panel(scene: &Scene) -> Html {
 /// A message to the [`Gantt`] component.
 pub enum Msg {
     /// A navigation key was pressed.
-    /*>>MoveFocus*/ Go(FocusMove),
+    MoveFocus(FocusMove),
     /// The bar started by the given event received the focus.
     Focus(Seq),
 }
 
 impl FocusMove {
     /// Returns the bar reached by moving from `current` in this direction, or `None` at the edge of the chart.
-    /*>>target_span*/ fn bar<'a>(self, current: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
+    fn target_span<'a>(self, current: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
         let row = spans.iter().copied().filter(|span| span.node == current.node);
         let others = spans.iter().copied().filter(|span| span.node != current.node);
         let distance = |span: &&Span| span.start.0.abs_diff(current.start.0);
@@ -82,7 +82,7 @@ impl Component for Gantt {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let direction = match msg {
-            Msg::Go(direction) => direction,
+            Msg::MoveFocus(direction) => direction,
             Msg::Focus(started) => {
                 self.focused = Some(started);
                 return false;
@@ -91,7 +91,7 @@ impl Component for Gantt {
         let scene = cx.props();
         let session = scene.frame.session();
         let (_, shown) = visible_spans(&scene.frame, session.spans());
-        let next = self.focused_span(scene, &shown).and_then(|current| direction.bar(current, &shown));
+        let next = self.focused_span(scene, &shown).and_then(|current| direction.target_span(current, &shown));
         self.moved = next.is_some();
         self.focused = next.map(|span| span.started).or(self.focused);
         self.moved
@@ -108,20 +108,21 @@ impl Component for Gantt {
         let (window, shown) = visible_spans(frame, spans);
         let rows = rows(&frame.view.workers, &shown);
         let lanes = lane_count(&rows);
-        let height = (CHART / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
+        let height = (CHART_HEIGHT / lanes).clamp(LANE_HEIGHT_MIN, LANE_HEIGHT_MAX);
         let total_height = f64::from(lanes * height);
         // This layout has x in percent of the width and y in pixels.
         let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, total_height));
         let tab_stop = self
             .focused_span(scene, &shown)
             .and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
-        let drawing = drawing(None, Some(total_height + AXIS), {
+        let drawing = drawing(None, Some(total_height + AXIS_HEIGHT), {
             let frame = frame.clone();
             let rows = rows.clone();
             let spans = shown.iter().map(|span| **span).collect::<Vec<_>>();
             move |surface, area| {
                 let caption = &|span: &Span| frame.task_name(span.task);
-                let chart = gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: total_height, ..area }) };
+                let chart =
+                    gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: total_height, ..area }) };
                 chart.draw(surface, &frame, &spans.iter().collect::<Vec<_>>());
             }
         });
@@ -135,7 +136,7 @@ impl Component for Gantt {
                     }) }
                 </div>
                 <div class="gantt-chart">
-                    <div onclick={visit(scene)}>{ drawing }</div>
+                    <div onclick={on_bar_click(scene)}>{ drawing }</div>
                     { for tab_stop.map(|(span, area)| self.tab_stop(cx, span, area)) }
                 </div>
             </div>
@@ -167,8 +168,8 @@ impl Gantt {
         let onfocus = link.callback(move |_| Msg::Focus(started));
         let onkeydown = move |event: KeyboardEvent| {
             let key = event.key();
-            if let Some(direction) = FocusMove::of_key(&key) {
-                link.send_message(Msg::Go(direction));
+            if let Some(direction) = FocusMove::from_key(&key) {
+                link.send_message(Msg::MoveFocus(direction));
             } else if key == "Enter" || key == " " {
                 explain.emit(());
             } else {
@@ -201,7 +202,7 @@ fn subjects(span: &Span) -> String {
 }
 
 /// Returns a click handler that jumps to the start event of the clicked bar.
-/*>>on_bar_click*/ fn visit(scene: &Scene) -> Callback<MouseEvent> {
+fn on_bar_click(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let subjects = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
         let started = subjects.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
@@ -244,14 +245,20 @@ mod tests {
         let spans: Vec<&Span> = all.iter().collect();
         let navigate = |seq: u64, direction: FocusMove| {
             let current = all.iter().find(|span| span.started == Seq(seq)).unwrap();
-            direction.bar(current, &spans).map(|span| span.started.0)
+            direction.target_span(current, &spans).map(|span| span.started.0)
         };
         assert_eq!(
             [navigate(1, FocusMove::Right), navigate(4, FocusMove::Right), navigate(4, FocusMove::Left)],
             [Some(4), None, Some(1)]
         );
-        assert_eq!([navigate(4, FocusMove::Down), navigate(5, FocusMove::Down), navigate(3, FocusMove::Down)], [Some(5), Some(3), None]);
-        assert_eq!([navigate(3, FocusMove::Up), navigate(5, FocusMove::Up), navigate(1, FocusMove::Up)], [Some(2), Some(4), None]);
+        assert_eq!(
+            [navigate(4, FocusMove::Down), navigate(5, FocusMove::Down), navigate(3, FocusMove::Down)],
+            [Some(5), Some(3), None]
+        );
+        assert_eq!(
+            [navigate(3, FocusMove::Up), navigate(5, FocusMove::Up), navigate(1, FocusMove::Up)],
+            [Some(2), Some(4), None]
+        );
         assert_eq!([navigate(4, FocusMove::First), navigate(2, FocusMove::Last)], [Some(1), Some(5)]);
     }
 }

@@ -37,7 +37,7 @@ pub(super) enum State {
     /// The task is waiting only for a node.
     Ready,
     /// The task is running.
-    /*>>Running*/ Runs,
+    Running,
     /// The task has completed.
     Done,
     /// The task was refused admission.
@@ -45,11 +45,11 @@ pub(super) enum State {
 }
 
 impl State {
-    /*>>from_progress*/ fn of(progress: &VertexProgress) -> Self {
+    fn from_progress(progress: &VertexProgress) -> Self {
         match progress.status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,
-            _ if progress.running => Self::Runs,
+            _ if progress.running => Self::Running,
             Some(_) if progress.free => Self::Ready,
             _ => Self::Held,
         }
@@ -60,7 +60,7 @@ impl State {
         match self {
             Self::Held => ("held", "", Text::GraphHeld),
             Self::Ready => ("ready", "○", Text::GraphReady),
-            Self::Runs => ("runs", "▶", Text::GraphRuns),
+            Self::Running => ("runs", "▶", Text::GraphRuns),
             Self::Done => ("done", "✓", Text::GraphDone),
             Self::Rejected => ("rejected", "✕", Text::StatusRejected),
         }
@@ -82,7 +82,7 @@ pub(super) struct GraphModel {
     pub vertices: Vec<VertexView>,
     picture: GraphLayout,
     /// The work on the critical path.
-    /*>>critical_path_work*/ critical: Duration,
+    critical_path_work: Duration,
     levels: u32,
 }
 
@@ -102,18 +102,18 @@ impl GraphModel {
     fn new(vertices: Vec<VertexView>, narrow: bool) -> Self {
         let item = |vertex: &VertexView| Item {
             layer: vertex.level as usize,
-            needs: vertex.after.iter().map(|index| *index as usize).collect(),
+            dependencies: vertex.after.iter().map(|index| *index as usize).collect(),
         };
         let items: Vec<Item> = vertices.iter().map(item).collect();
         let small = items.len() <= TASKS_MAX && Layers::slot_count(&items) <= SLOTS_MAX;
         let picture = if small {
-            GraphLayout::Boxes(Boxes::of(&vertices, &items, narrow))
+            GraphLayout::Boxes(Boxes::new(&vertices, &items, narrow))
         } else {
-            GraphLayout::Squares(Squares::of(&vertices, narrow))
+            GraphLayout::Squares(Squares::new(&vertices, narrow))
         };
         let work = vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
         let levels = vertices.iter().map(|vertex| vertex.level + 1).max().unwrap_or(0);
-        Self { vertices, picture, critical: Duration(work), levels }
+        Self { vertices, picture, critical_path_work: Duration(work), levels }
     }
 }
 
@@ -132,7 +132,11 @@ pub fn Graph(scene: &Scene) -> Html {
         *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., model)) = &*cache else { return html! {} };
-    let mark = |progress: &VertexProgress| VertexMark { state: State::of(progress), task: progress.task, node: progress.node };
+    let mark = |progress: &VertexProgress| VertexMark {
+        state: State::from_progress(progress),
+        task: progress.task,
+        node: progress.node,
+    };
     let marks: Rc<[VertexMark]> = session.graph_progress().iter().map(mark).collect();
     let nodes: Rc<[String]> = scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
@@ -163,9 +167,9 @@ fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexMark]) -> Html {
         <>
             { counter(marks.len().to_string(), Text::GraphTasks) }
             { counter(model.levels.to_string(), Text::GraphLevels) }
-            { for [State::Held, State::Ready, State::Runs, State::Done].map(state) }
+            { for [State::Held, State::Ready, State::Running, State::Done].map(state) }
             if has_rejected { { state(State::Rejected) } }
-            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(model.critical)]) }</span>
+            <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
         </>
     }
 }
@@ -246,11 +250,14 @@ mod tests {
     #[test]
     fn state_is_derived_from_task_progress() {
         let free = VertexProgress { free: true, status: Some(TaskStatus::Waiting), ..VertexProgress::default() };
-        assert_eq!(State::of(&free), State::Ready);
-        assert_eq!(State::of(&VertexProgress { status: None, ..free }), State::Held, "it has not arrived");
-        assert_eq!(State::of(&VertexProgress { free: false, ..free }), State::Held);
-        assert_eq!(State::of(&VertexProgress { running: true, ..free }), State::Runs);
-        assert_eq!(State::of(&VertexProgress { status: Some(TaskStatus::Completed), ..free }), State::Done);
-        assert_eq!(State::of(&VertexProgress { status: Some(TaskStatus::Rejected), ..free }), State::Rejected);
+        assert_eq!(State::from_progress(&free), State::Ready);
+        assert_eq!(State::from_progress(&VertexProgress { status: None, ..free }), State::Held, "it has not arrived");
+        assert_eq!(State::from_progress(&VertexProgress { free: false, ..free }), State::Held);
+        assert_eq!(State::from_progress(&VertexProgress { running: true, ..free }), State::Running);
+        assert_eq!(State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..free }), State::Done);
+        assert_eq!(
+            State::from_progress(&VertexProgress { status: Some(TaskStatus::Rejected), ..free }),
+            State::Rejected
+        );
     }
 }

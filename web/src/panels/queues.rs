@@ -51,12 +51,12 @@ fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html 
                         { &first.name }<span class="soft">{ " " }{ format_duration(first.remaining) }</span>
                     </button>
                 }
-                { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| Chip::of(task, now)).map(|chip| html! {
+                { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| Chip::new(task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
                         data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
-                { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| Chip::of(&blocked.task, now)).map(|chip| html! {
+                { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| Chip::new(&blocked.task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} tabindex="-1"
                         data-about={about_attribute(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
                         onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />

@@ -13,19 +13,19 @@ use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// The width and height of a box.
-/*>>BOX_SIZE*/ const BOX: (u32, u32) = (164, 58);
+const BOX_SIZE: (u32, u32) = (164, 58);
 
 /// Sizes for a graph with edges, leaving space for the edge labels.
-/*>>WITH_EDGES*/ const JOINED: Sizes = Sizes { cell: BOX, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
+const WITH_EDGES: Sizes = Sizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
 /// Sizes for a graph with edges on a phone, laid out from top to bottom.
-/*>>WITH_EDGES_VERTICAL*/ const JOINED_BELOW: Sizes = Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..JOINED };
+const WITH_EDGES_VERTICAL: Sizes = Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
 
 /// Compact sizes for services without dependencies.
-/*>>WITHOUT_EDGES*/ const LOOSE: Sizes = Sizes { layer_gap: 14, ..JOINED };
+const WITHOUT_EDGES: Sizes = Sizes { layer_gap: 14, ..WITH_EDGES };
 
 /// Sizes for services without dependencies on a phone, two per row.
-/*>>WITHOUT_EDGES_VERTICAL*/ const LOOSE_BELOW: Sizes = Sizes { gap: 10, is_vertical: true, ..LOOSE };
+const WITHOUT_EDGES_VERTICAL: Sizes = Sizes { gap: 10, is_vertical: true, ..WITHOUT_EDGES };
 
 /// The overall status of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,9 +46,10 @@ pub enum ServiceHealth {
 
 impl ServiceHealth {
     /// Returns the current status of `service`.
-    /*>>from_service*/ pub fn of(scene: &Scene, service: &ServiceView) -> Self {
+    pub fn from_service(scene: &Scene, service: &ServiceView) -> Self {
         let containers = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
-        let any_status = |predicate: fn(ContainerStatus) -> bool| containers.clone().any(|container| predicate(container.status));
+        let any_status =
+            |predicate: fn(ContainerStatus) -> bool| containers.clone().any(|container| predicate(container.status));
         let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
         if any_status(|status| matches!(status, ContainerStatus::Failed | ContainerStatus::BackingOff)) {
             Self::Failing
@@ -90,17 +91,17 @@ pub fn panel(scene: &Scene) -> Html {
     }
     let item = |service: &ServiceView| Item {
         layer: usize::from(service.wave),
-        needs: service.depends_on.iter().map(|dependency| dependency.service.index()).collect(),
+        dependencies: service.depends_on.iter().map(|dependency| dependency.service.index()).collect(),
     };
     let items: Vec<Item> = services.iter().map(item).collect();
-    let has_edges = items.iter().any(|item| !item.needs.is_empty());
+    let has_edges = items.iter().any(|item| !item.dependencies.is_empty());
     let sizes = match (has_edges, browser::is_narrow()) {
-        (true, false) => JOINED,
-        (true, true) => JOINED_BELOW,
-        (false, false) => LOOSE,
-        (false, true) => LOOSE_BELOW,
+        (true, false) => WITH_EDGES,
+        (true, true) => WITH_EDGES_VERTICAL,
+        (false, false) => WITHOUT_EDGES,
+        (false, true) => WITHOUT_EDGES_VERTICAL,
     };
-    let layout = Layers::of(&items, sizes);
+    let layout = Layers::new(&items, sizes);
     let tab_stop = match scene.ui.selected {
         Selected::Service(id) => id,
         Selected::Container(id) => scene.frame.container(id).map_or(ServiceId(0), |container| container.service),
@@ -143,7 +144,7 @@ fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
 
 fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: ServiceId) -> Html {
     let Some(Position { x, y }) = layout.position(service.id.index()) else { return html! {} };
-    let (class, symbol, status_text) = ServiceHealth::of(scene, service).appearance();
+    let (class, symbol, status_text) = ServiceHealth::from_service(scene, service).appearance();
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
@@ -184,9 +185,9 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: 
             tabindex={if id == tab_stop { "0" } else { "-1" }} aria-label={label} aria-pressed={is_selected.to_string()}
             data-testid={format!("service-{}", service.name)} data-state={class}
             transform={format!("translate({x} {y})")} onclick={select} {onkeydown}>
-            <rect class="back" width={BOX.0.to_string()} height={BOX.1.to_string()} rx="8" />
-            { for boxes(scene, service) }
-            <rect class="fill" x="10" y={(BOX.1 - 6).to_string()} width={format!("{:.1}", f64::from(BOX.0 - 20) * ready_fraction)} height="2.5" rx="1.25" />
+            <rect class="back" width={BOX_SIZE.0.to_string()} height={BOX_SIZE.1.to_string()} rx="8" />
+            { for container_squares(scene, service) }
+            <rect class="fill" x="10" y={(BOX_SIZE.1 - 6).to_string()} width={format!("{:.1}", f64::from(BOX_SIZE.0 - 20) * ready_fraction)} height="2.5" rx="1.25" />
             <text class="tick" x="12" y="19" aria-hidden="true">{ symbol }</text>
             <text class="name" x="30" y="19">{ truncate(&service.name, 17) }</text>{ " " }
             <text class="counts" x="30" y="34">{ counts }</text>
@@ -198,7 +199,7 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: 
 const CONTAINERS_MAX: usize = 14;
 
 /// Renders a small square for each container of `service`.
-/*>>container_squares*/ fn boxes(scene: &Scene, service: &ServiceView) -> Vec<Html> {
+fn container_squares(scene: &Scene, service: &ServiceView) -> Vec<Html> {
     let containers = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
     let shown = containers.take(CONTAINERS_MAX).enumerate().map(|(index, container)| {
         let class = classes!("pip", container_class(container.status));

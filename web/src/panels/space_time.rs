@@ -10,8 +10,8 @@ use crate::browser::{self, ResizeWatcher};
 use crate::state::{Command, Scene, Selected, about_attribute};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
-use paint::{AXIS, Canvas, Picture};
 use hit_test::ArrowTarget;
+use paint::{AXIS_HEIGHT, Canvas, Picture};
 use switchyard::causality::{Chain, Cone, chain, cone};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
@@ -44,7 +44,7 @@ pub enum Msg {
     /// The pointer left the canvas.
     Leave,
     /// An arrow key was pressed.
-    /*>>MoveFocus*/ Go(ArrowTarget),
+    MoveFocus(ArrowTarget),
     /// The diagram gained (`true`) or lost (`false`) the keyboard focus.
     Focus(bool),
     /// A change of zoom level. Positive steps show a longer time span.
@@ -101,7 +101,7 @@ impl Component for SpaceTime {
             has_focus: false,
             reduced_motion: browser::prefers_reduced_motion(),
         };
-        diagram.follow(cx.props());
+        diagram.update_lanes(cx.props());
         diagram
     }
 
@@ -118,7 +118,7 @@ impl Component for SpaceTime {
                 return self.set_target(cx, found);
             }
             Msg::Leave => return !self.has_focus && self.set_target(cx, None),
-            Msg::Go(direction) => {
+            Msg::MoveFocus(direction) => {
                 let next = self.neighbour_event(cx, direction);
                 return next.is_some() && self.set_target(cx, next);
             }
@@ -129,7 +129,7 @@ impl Component for SpaceTime {
             }
             Msg::Zoom(steps) => {
                 self.zoom = self.zoom.saturating_add_signed(steps as isize).min(SPANS.len() - 1);
-                self.follow(cx.props());
+                self.update_lanes(cx.props());
             }
         }
         true
@@ -146,13 +146,13 @@ impl Component for SpaceTime {
         if old.frame.run_id != frame.run_id || (!frame.playing && old.frame.playing) {
             self.colours = None;
         }
-        self.follow(cx.props());
+        self.update_lanes(cx.props());
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let lane_height = self.rows.height(self.available_height - AXIS);
+        let lane_height = self.rows.height(self.available_height - AXIS_HEIGHT);
         let link = cx.link();
         let pointer_position = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let onpointermove = link.callback(move |event: PointerEvent| {
@@ -168,15 +168,15 @@ impl Component for SpaceTime {
         };
         html! {
             <div class="spacetime" data-testid="lanes">
-                { self.head(cx) }
+                { self.header(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
-                    <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS}px")}>
-                        { for self.rows.owners.iter().map(|owner| name(scene, *owner, lane_height)) }
+                    <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS_HEIGHT}px")}>
+                        { for self.rows.owners.iter().map(|owner| lane_label(scene, *owner, lane_height)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
                         aria-label={scene.fill(Text::LanesLabel, &[&self.rows.owners.len().to_string()])} aria-describedby="spacetime-said"
-                        onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.keys(cx)}>
-                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.owners.len() as f64 + AXIS) as u32)}
+                        onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.key_handler(cx)}>
+                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.owners.len() as f64 + AXIS_HEIGHT) as u32)}
                             aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::Point(x, y) })}
                             onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(target_seq.map(|_| "aimed"))} />
                     </div>
@@ -206,13 +206,13 @@ impl SpaceTime {
     }
 
     /// Updates the rows, task classes and state intervals from `scene`. Messages are read later, in `paint`.
-    /*>>update_lanes*/ fn follow(&mut self, scene: &Scene) {
+    fn update_lanes(&mut self, scene: &Scene) {
         let frame = &scene.frame;
         let selected_worker = match scene.ui.selected {
             Selected::Worker(id) => Some(id),
             _ => None,
         };
-        self.rows = Rows::of(frame, selected_worker);
+        self.rows = Rows::new(frame, selected_worker);
         self.classes.update(frame);
         let window = self.window(frame.view.now);
         self.intervals = backdrop::intervals(frame, &self.rows, window);
@@ -232,7 +232,8 @@ impl SpaceTime {
     /// Paints the canvas. Always returns `false`, because Yew need not re-render.
     fn paint(&mut self, cx: &Context<Self>) -> bool {
         let scene = cx.props();
-        let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>().and_then(|canvas| Canvas::of(&canvas)) else {
+        let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>().and_then(|canvas| Canvas::from_element(&canvas))
+        else {
             return false;
         };
         if !self.colours.as_ref().is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang)) {
@@ -260,7 +261,7 @@ impl SpaceTime {
                 _ => None,
             },
             row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
-            picked: scene.ui.selected_event,
+            selected_event: scene.ui.selected_event,
             cone: self.target.as_ref().and_then(|target| target.cone.as_ref()),
             chain: &cause_chain,
         };
@@ -286,7 +287,7 @@ impl SpaceTime {
     }
 
     /// Renders the header: a description of the highlighted event and its cause, and the zoom buttons.
-    /*>>header*/ fn head(&self, cx: &Context<Self>) -> Html {
+    fn header(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let frame = &scene.frame;
         let lang = scene.ui.lang;
@@ -325,14 +326,14 @@ impl SpaceTime {
         }
     }
 
-    /*>>key_handler*/ fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
+    fn key_handler(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
         let link = cx.link().clone();
         let emit = cx.props().emit.clone();
         let target_seq = self.target.as_ref().map(|target| target.seq);
         move |event: KeyboardEvent| {
             let key = event.key();
-            match (ArrowTarget::of_key(&key), target_seq) {
-                (Some(direction), _) if !event.shift_key() => link.send_message(Msg::Go(direction)),
+            match (ArrowTarget::from_key(&key), target_seq) {
+                (Some(direction), _) if !event.shift_key() => link.send_message(Msg::MoveFocus(direction)),
                 (None, Some(seq)) if key == "Enter" => emit.emit(Command::ExplainEvent(seq)),
                 _ => return,
             }
@@ -352,7 +353,7 @@ fn subject_of(owner: Owner) -> Option<Selected> {
 }
 
 /// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the owner's card on the stage.
-/*>>lane_label*/ fn name(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
+fn lane_label(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
     let frame = &scene.frame;
     let is_unreplicated = frame.view.control.is_empty();
     let (subject, name) = match owner {

@@ -16,7 +16,7 @@ const SPLIT_STEP: f64 = 50.0;
 pub fn height_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
-        let bottom = edge_of(event)?.get_bounding_client_rect().bottom();
+        let bottom = splitter_parent(event)?.get_bounding_client_rect().bottom();
         Some(layout.with_height(bottom - f64::from(event.client_y()), browser::height()))
     };
     let step = move |event: &KeyboardEvent| {
@@ -45,7 +45,7 @@ pub fn height_splitter(scene: &Scene) -> Html {
 pub fn width_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
-        let bounds = edge_of(event)?.get_bounding_client_rect();
+        let bounds = splitter_parent(event)?.get_bounding_client_rect();
         Some(layout.with_split((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0) * 1_000.0))
     };
     let step = move |event: &KeyboardEvent| {
@@ -61,7 +61,7 @@ pub fn width_splitter(scene: &Scene) -> Html {
 }
 
 /// Returns the parent element of the divider that received `event`.
-/*>>splitter_parent*/ fn edge_of(event: &PointerEvent) -> Option<Element> {
+fn splitter_parent(event: &PointerEvent) -> Option<Element> {
     let divider: Element = event.target()?.dyn_into().ok()?;
     divider.parent_element()
 }

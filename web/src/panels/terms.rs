@@ -33,7 +33,7 @@ fn lane(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
         <div class="lane" key={node.id.0} data-about={about_attribute(Selected::Replica(node.id))}>
             <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
-                { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| role_span(scene, node, span, end, axis_end)) }
+                { for scene.frame.timeline.term_history().spans_of(node.id).map(|(span, end)| role_span(scene, node, span, end, axis_end)) }
             </div>
         </div>
     }
@@ -56,8 +56,12 @@ fn role_span(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time
     let vocabulary = scene.vocabulary();
     let name = span.role.map_or(scene.translate(Text::Crashed), |role| vocabulary.role_name(role));
     let term_label = vocabulary.term_label(span.period);
-    let title =
-        format!("{} · {} · {}", node.name, vocabulary.fill(Text::RoleInTerm, &[name, &term_label]), format_time(span.from));
+    let title = format!(
+        "{} · {} · {}",
+        node.name,
+        vocabulary.fill(Text::RoleInTerm, &[name, &term_label]),
+        format_time(span.from)
+    );
     let caption = if class == "leader" { term_label.clone() } else { String::new() };
     // Only leader spans are tab stops. The other spans can still be clicked.
     let tabindex = if class == "leader" { "0" } else { "-1" };

@@ -60,7 +60,7 @@ impl Announcer {
 
     /// Makes `event` the pending announcement, unless its priority is 0 or lower than that of the pending one.
     fn on_event(&mut self, event: &Event) {
-        let event_priority = weight(&event.kind);
+        let event_priority = priority(&event.kind);
         if event_priority > 0 && self.best.is_none_or(|best| event_priority >= best.0) {
             self.best = Some((event_priority, event.seq));
         }
@@ -78,7 +78,7 @@ impl Announcer {
 }
 
 /// Returns the importance of an event to a listener. Events with priority 0 are not announced during playback.
-/*>>priority*/ fn weight(kind: &EventKind) -> u8 {
+fn priority(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Broken { .. } => 6,
         EventKind::TookOffice { .. } => 5,
@@ -107,7 +107,7 @@ mod tests {
     use switchyard::trace::{MessageKind, Site};
 
     /// Feeds an announcer the events of frames 100 ms apart, as the page does. Returns the time in milliseconds and the sequence number of each announcement.
-    /*>>announcements*/ fn said(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
+    fn announcements(frames: &[&[EventKind]]) -> Vec<(u64, u64)> {
         let mut announcer = Announcer::default();
         let mut seq = 0;
         let mut announced = Vec::new();
@@ -124,7 +124,7 @@ mod tests {
     }
 
     const CRASH: EventKind = EventKind::NodeCrashed { node: NodeId(1), lost: 0 };
-    /*>>LEADER_ELECTED*/ const OFFICE: EventKind = EventKind::TookOffice { term: 2, open: 0 };
+    const LEADER_ELECTED: EventKind = EventKind::TookOffice { term: 2, open: 0 };
 
     fn drop(reason: DropReason) -> EventKind {
         EventKind::MessageDropped { message: Seq(0), what: MessageKind::Order, reason }
@@ -133,7 +133,7 @@ mod tests {
     #[test]
     fn announcements_are_rate_limited() {
         let every_frame: Vec<&[EventKind]> = vec![&[CRASH]; 300];
-        let announced = said(&every_frame);
+        let announced = announcements(&every_frame);
         assert_eq!(announced.len(), 12, "in half a minute: {announced:?}");
         assert!(announced.windows(2).all(|pair| pair[1].0 - pair[0].0 >= PAUSE_MS as u64), "{announced:?}");
     }
@@ -144,17 +144,17 @@ mod tests {
         let rejected = EventKind::TaskRejected { task: TaskId(0), reason: switchyard::trace::RejectReason::QueueFull };
         // The first frame is announced at once. A crash, an election and lost messages follow during the pause.
         let mut frames: Vec<&[EventKind]> = vec![&[]; 60];
-        let [first, second, third] = [[lost.clone(), rejected], [CRASH, OFFICE], [lost.clone(), lost]];
+        let [first, second, third] = [[lost.clone(), rejected], [CRASH, LEADER_ELECTED], [lost.clone(), lost]];
         frames[0] = &first;
         frames[4] = &second;
         frames[9] = &third;
-        assert_eq!(said(&frames), [(0, 1), (2_500, 3)], "what weighs less is not said later");
+        assert_eq!(announcements(&frames), [(0, 1), (2_500, 3)], "what weighs less is not said later");
     }
 
     #[test]
     fn consequences_of_a_crash_are_not_announced() {
         let quiet =
             [drop(DropReason::ReceiverDown), drop(DropReason::Duplicate), EventKind::TaskSubmitted { task: TaskId(0) }];
-        assert_eq!(said(&[&quiet, &[], &[drop(DropReason::Cut)]]), [(200, 3)]);
+        assert_eq!(announcements(&[&quiet, &[], &[drop(DropReason::Cut)]]), [(200, 3)]);
     }
 }

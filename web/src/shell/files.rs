@@ -17,7 +17,7 @@ use switchyard_browser::workbook;
 use switchyard_database::Contents;
 use switchyard_database::sqlite::{is_database, is_log};
 use switchyard_picture::library;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
@@ -52,7 +52,7 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
     spawn_local(async move {
         let mut first_head = None;
         for (index, file) in files.iter().enumerate().take(FILES_MAX) {
-            let Some(head) = head(file).await else { continue };
+            let Some(head) = read_head(file).await else { continue };
             if let Some(command) = open_database(file, &head, &files).await {
                 return emit.emit(command);
             }
@@ -76,7 +76,7 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     let sheet = if workbook::is_zip(head) { workbook::read_sheet(&file, false).await } else { Ok(None) };
     let is_for_lab = match &sheet {
         Ok(Some(sheet)) => sheet.is_history,
-        _ => Place::for_file(&name, head) == Some(Place::Laboratory),
+        _ => SiteSection::for_file(&name, head) == Some(SiteSection::Laboratory),
     };
     if is_for_lab && redirect_to_lab(&file).await.is_some() {
         return;
@@ -93,7 +93,7 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
 
 /// Navigates to the laboratory page, which opens `file`. Returns `None` if that is not possible.
 async fn redirect_to_lab(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), Place::Laboratory.folder())?).await.ok()
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), SiteSection::Laboratory.folder())?).await.ok()
 }
 
 /// Opens the files of a picked folder as a cluster. Hidden ones are left out.
@@ -116,7 +116,7 @@ fn too_many(name: String) -> Command {
     Command::ReadFailed(name, format!("> {FILES_MAX} files"))
 }
 
-/*>>read_head*/ async fn head(file: &File) -> Option<Vec<u8>> {
+async fn read_head(file: &File) -> Option<Vec<u8>> {
     bytes(call(file, "slice", &0.0.into(), &HEAD_BYTES.into())?.unchecked_into()).await.ok()
 }
 

@@ -32,15 +32,16 @@ pub fn headline(scene: &Scene) -> Html {
     {
         return resilience::headline(scene);
     }
-    let Headline { message, offer } = Headline::of(scene);
+    let Headline { message, offer } = Headline::from_scene(scene);
     line(scene, message, offer)
 }
 
 impl Headline {
-    /*>>from_scene*/ fn of(scene: &Scene) -> Self {
-        let headline = Self::of_moment(scene);
+    fn from_scene(scene: &Scene) -> Self {
+        let headline = Self::for_current_state(scene);
         let view = &scene.frame.view;
-        let awaits_leader = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
+        let awaits_leader =
+            [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.message == scene.translate(*text));
         if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || view.next == Seq(0)) {
             return headline;
         }
@@ -49,10 +50,10 @@ impl Headline {
         Self { offer: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))), ..headline }
     }
 
-    /*>>for_current_state*/ fn of_moment(scene: &Scene) -> Self {
+    fn for_current_state(scene: &Scene) -> Self {
         let view = &scene.frame.view;
         if let Some(violation) = &view.broken {
-            return Self::of_violation(scene, violation);
+            return Self::for_violation(scene, violation);
         }
         if let Some(question) = mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
             return Self { message: question.to_owned(), offer: None };
@@ -61,16 +62,16 @@ impl Headline {
             // The picture explains itself and has its own parameter control, so no action is offered.
             Self { message: summary(scene), offer: None }
         } else if view.control.len() > 1 {
-            Self::of_ring(scene)
+            Self::for_control_nodes(scene)
         } else if view.workers.len() > 1 && !view.classes.is_empty() {
-            Self::of_workers(scene)
+            Self::for_workers(scene)
         } else {
             Self { message: summary(scene), offer: race(scene) }
         }
     }
 
     /// Returns the headline for a violated safety property, which takes precedence over all others.
-    /*>>for_violation*/ fn of_violation(scene: &Scene, violation: &Violation) -> Self {
+    fn for_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
         let message = describe_violation(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
         Self {
@@ -80,7 +81,7 @@ impl Headline {
     }
 
     /// Returns the headline for a replicated control plane, which offers to crash the leader or restart a crashed node.
-    /*>>for_control_nodes*/ fn of_ring(scene: &Scene) -> Self {
+    fn for_control_nodes(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let nodes = &frame.view.control;
@@ -125,14 +126,16 @@ impl Headline {
     }
 
     /// Returns the headline for workers without replicated control nodes. Offers to restart a crashed worker or, if a failure detector lets tasks move elsewhere, to crash the busiest one.
-    /*>>for_workers*/ fn of_workers(scene: &Scene) -> Self {
+    fn for_workers(scene: &Scene) -> Self {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let workers = &frame.view.workers;
         let has_failure_detector = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
-            let message =
-                lang.fill(if has_failure_detector { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
+            let message = lang.fill(
+                if has_failure_detector { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched },
+                &[&down.name],
+            );
             let restart_label = lang.fill(Text::LeadBack, &[&down.name]);
             return Self {
                 message,
@@ -140,7 +143,8 @@ impl Headline {
             };
         }
         let load = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
-        let busiest = workers.iter().filter(|worker| worker.health == Health::Up && has_failure_detector).max_by_key(load);
+        let busiest =
+            workers.iter().filter(|worker| worker.health == Health::Up && has_failure_detector).max_by_key(load);
         let offer = busiest.map(|worker| {
             let command = input_command(frame, lang, Input::Crash(worker.name.clone())).ok();
             (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)

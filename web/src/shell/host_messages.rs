@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
 /// Returns the request ID and parsed command, or `None` if `event` is not a command from the host page.
-/*>>parse_request*/ pub fn parse_order(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
+pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;
     if !Object::is(&source, &parent) || browser::window().is_some_and(|window| Object::is(&window, &parent)) {

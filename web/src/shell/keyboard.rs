@@ -27,7 +27,7 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
         return None;
     }
     let name = key_name(&key, event.shift_key());
-    if let Some(action_key) = remote(&name) {
+    if let Some(action_key) = remote_control_action(&name) {
         return browser::is_presenting().then(|| action(action_key)).flatten();
     }
     ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
@@ -49,7 +49,7 @@ pub fn forward_slide_keys(document: &Document) -> EventListener {
 }
 
 /// Returns the action key bound to a key of a presenter's remote. Outside presentation mode, the page keys scroll instead.
-/*>>remote_control_action*/ fn remote(name: &str) -> Option<&'static str> {
+fn remote_control_action(name: &str) -> Option<&'static str> {
     match name {
         "PageDown" => Some("cue-on"),
         "PageUp" => Some("cue-back"),
@@ -87,7 +87,8 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
         "BUTTON" | "SUMMARY" | "A" => key == " " || key == "Enter",
         _ => {
             let role = focused.get_attribute("role");
-            let is_navigation_key = key.starts_with("Arrow") || key == "Home" || key == "End" || key.starts_with("Page");
+            let is_navigation_key =
+                key.starts_with("Arrow") || key == "Home" || key == "End" || key.starts_with("Page");
             match role.as_deref() {
                 Some("button") => key == " " || key == "Enter",
                 Some("slider" | "tab" | "listbox" | "option") => is_navigation_key,

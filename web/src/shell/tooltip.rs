@@ -24,7 +24,7 @@ use yew::{Component, Context, Html, html};
 /// Hover time before the tooltip appears, in milliseconds.
 const HOVER_MS: u32 = 350;
 /// Number of recent events searched for the last decision about a subject.
-/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: usize = 6_000;
+const SEARCHED_EVENTS_MAX: usize = 6_000;
 /// Approximate width of the card, in pixels.
 const CARD_WIDTH: f64 = 320.0;
 /// Approximate height of the card, in pixels.
@@ -33,7 +33,7 @@ const CARD_HEIGHT: f64 = 110.0;
 /// A message to the [`Tooltip`] component.
 pub enum Msg {
     /// The pointer or the focus entered an element that has a tooltip.
-    Over(Spot),
+    Over(HoverTarget),
     /// The hover delay elapsed.
     Dwell,
     /// The pointer or the focus left, or other input dismissed the tooltip.
@@ -41,9 +41,9 @@ pub enum Msg {
 }
 
 /// The hovered or focused element, with its position in the window.
-/*>>HoverTarget*/ pub struct Spot {
+pub struct HoverTarget {
     /// The element's `data-about` attribute or, for a glossary term, its definition.
-    /*>>content*/ words: String,
+    content: String,
     /// The glossary term, if the element is one.
     term: Option<String>,
     /// The stage that contains the element.
@@ -54,7 +54,7 @@ pub enum Msg {
 
 /// The tooltip component.
 pub struct Tooltip {
-    /*>>target*/ over: Option<Spot>,
+    target: Option<HoverTarget>,
     shown: bool,
     hover_timer: Option<Timeout>,
     _listeners: Vec<EventListener>,
@@ -65,18 +65,22 @@ impl Component for Tooltip {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { over: None, shown: false, hover_timer: None, _listeners: listeners(cx) }
+        Self { target: None, shown: false, hover_timer: None, _listeners: listeners(cx) }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Over(target) => {
-                if self.over.as_ref().is_some_and(|current| (&current.words, current.side) == (&target.words, target.side)) {
+                if self
+                    .target
+                    .as_ref()
+                    .is_some_and(|current| (&current.content, current.side) == (&target.content, target.side))
+                {
                     return false;
                 }
                 let link = cx.link().clone();
                 self.hover_timer = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
-                self.over = Some(target);
+                self.target = Some(target);
                 std::mem::take(&mut self.shown)
             }
             Msg::Dwell => {
@@ -84,7 +88,7 @@ impl Component for Tooltip {
                 true
             }
             Msg::Out => {
-                self.over = None;
+                self.target = None;
                 self.hover_timer = None;
                 std::mem::take(&mut self.shown)
             }
@@ -96,7 +100,9 @@ impl Component for Tooltip {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Some(Spot { words: content, term, side, x, y }) = self.over.as_ref().filter(|_| self.shown) else { return html! {} };
+        let Some(HoverTarget { content, term, side, x, y }) = self.target.as_ref().filter(|_| self.shown) else {
+            return html! {};
+        };
         let mut scene = cx.props().clone();
         if let Some(lane) = cx.props().frame.protocol_frames.iter().find(|lane| lane.side == *side) {
             scene.frame = lane.clone();
@@ -122,7 +128,8 @@ impl Component for Tooltip {
 fn position_style(x: f64, y: f64) -> String {
     let size = |side: Result<wasm_bindgen::JsValue, _>| side.ok().and_then(|side| side.as_f64()).unwrap_or(1_000.0);
     let window = browser::window();
-    let (width, height) = window.map_or((1_000.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())));
+    let (width, height) =
+        window.map_or((1_000.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())));
     let left = (x + 14.0).min(width - CARD_WIDTH - 8.0).max(8.0) as u32;
     if y + CARD_HEIGHT + 24.0 > height {
         format!("left:{left}px;bottom:{}px", (height - y + 12.0).max(8.0) as u32)
@@ -140,7 +147,7 @@ struct Card {
 /// Returns the tooltip for one token of a `data-about` attribute.
 fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     if let Some(seq) = token.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
-        return event(scene, Seq(seq));
+        return event_card(scene, Seq(seq));
     }
     let simple_card =
         |title: Text, line: &str| Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] });
@@ -156,10 +163,11 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
         if frame.side == StageSide::Compared {
             return Some(Card { title, lines: vec![state] });
         }
-        let recent = || session.trace().until(frame.view.next).rev().take(LOOK_BACK);
+        let recent = || session.trace().until(frame.view.next).rev().take(SEARCHED_EVENTS_MAX);
         let decision_event =
             recent().find(|event| is_about(event, subject) && decision::decision_reason(&event.kind).is_some());
-        let brief = decision_event.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
+        let brief =
+            decision_event.and_then(|event| decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq));
         let last_milestone = || {
             let milestone = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
             milestone.map(|event| wording::sentence(frame, scene.ui.lang, event))
@@ -225,7 +233,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
 }
 
 /// Returns the tooltip for an event, including its cause.
-/*>>event_card*/ fn event(scene: &Scene, seq: Seq) -> Option<Card> {
+fn event_card(scene: &Scene, seq: Seq) -> Option<Card> {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     let session = frame.session();
@@ -258,18 +266,18 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
         listen("pointerover", |event| match event.dyn_ref::<PointerEvent>() {
             // Touch input has no hover.
             Some(pointer) if pointer.pointer_type() != "touch" => {
-                over(event, Some((f64::from(pointer.client_x()), f64::from(pointer.client_y()))))
+                hover_message(event, Some((f64::from(pointer.client_x()), f64::from(pointer.client_y()))))
             }
             _ => Msg::Out,
         }),
-        listen("focusin", |event| over(event, None)),
+        listen("focusin", |event| hover_message(event, None)),
     ];
     listeners.extend(["pointerdown", "keydown", "focusout", "wheel"].map(|name| listen(name, |_| Msg::Out)));
     listeners
 }
 
 /// Converts a DOM event into a tooltip message. `at` is the pointer position, or `None` for a focus event.
-/*>>hover_message*/ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
+fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     // An element focused by a click has already been inspected. Glossary terms are exempt, since they are tapped only for their definition.
     let target = target.filter(|target| at.is_some() || target.matches(":focus-visible, .term").unwrap_or(false));
@@ -285,8 +293,8 @@ fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
     let is_compared = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
     let lane =
         element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
-    Msg::Over(Spot {
-        words: content,
+    Msg::Over(HoverTarget {
+        content,
         term,
         side: lane.map_or(if is_compared { StageSide::Compared } else { StageSide::Shown }, StageSide::Lane),
         x,

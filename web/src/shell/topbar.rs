@@ -8,7 +8,7 @@ use crate::state::{Command, Dialog, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
-use switchyard_places::{Place, header};
+use switchyard_places::{SiteSection, header};
 use yew::{Event, Html, html};
 
 /// Option value in the scenario selector for a scenario that is not built in.
@@ -28,8 +28,8 @@ pub fn top_bar(scene: &Scene) -> Html {
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { header::places("../", lang, Some(Place::Playground)).view() }
-            { chooser(scene) }
+            { header::navigation("../", lang, Some(SiteSection::Playground)).view() }
+            { scenario_selector(scene) }
             <button class="plain" data-testid="new" aria-haspopup="dialog" title={scene.translate(Text::BuildTitle)} onclick={scene.on(Command::ToggleDialog(Dialog::Templates))}>
                 { icon("new") }{ scene.translate(Text::BuildNew) }
             </button>
@@ -43,7 +43,7 @@ pub fn top_bar(scene: &Scene) -> Html {
     }
 }
 
-/*>>scenario_selector*/ fn chooser(scene: &Scene) -> Html {
+fn scenario_selector(scene: &Scene) -> Html {
     let shows_cluster = scene.ui.cluster.is_some();
     let is_editing_jobs = scene.ui.jobs.is_some();
     let chosen = scene.ui.builtin_index.filter(|_| !shows_cluster);

@@ -31,7 +31,7 @@ pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
             <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }{ overlay }</div>
             { trailing }
             { chooser(scene) }
-            { stops(scene) }
+            { breakpoints_button(scene) }
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
                 // Filled in by `Painter`, which alone runs on every animation frame.
             </output>
@@ -42,7 +42,7 @@ pub fn transport(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
 
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = actions::action(key) else { return html! {} };
-    let context = ActionContext::of(&scene.frame, &scene.ui);
+    let context = ActionContext::new(&scene.frame, &scene.ui);
     let command = context.command(action);
     let playing = scene.frame.playing;
     let (icon_name, label) = match (key, playing) {
@@ -133,7 +133,7 @@ fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         let bound_action = ACTIONS.iter().find(|action| action.group == Group::Time && action.keys.contains(&name));
-        let context = ActionContext::of(&frame, &ui);
+        let context = ActionContext::new(&frame, &ui);
         if let Some(Ok(command)) = bound_action.map(|action| context.command(action)) {
             emit.emit(command);
         }
@@ -151,7 +151,7 @@ pub(crate) fn density(heights: &[f64]) -> String {
 }
 
 /// Renders the button that opens the breakpoints dialog, with the number of active stop conditions.
-/*>>breakpoints_button*/ fn stops(scene: &Scene) -> Html {
+fn breakpoints_button(scene: &Scene) -> Html {
     let count = scene.frame.stop_conditions.len();
     let title = format!("{} (b)", scene.translate(Text::StopsAction));
     html! {

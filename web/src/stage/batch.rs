@@ -10,9 +10,19 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = switchyardDiscs, catch)]
-    fn discs(context: &CanvasRenderingContext2d, styles: &Array, runs: &[u32], coordinates: &[f32]) -> Result<(), JsValue>;
+    fn discs(
+        context: &CanvasRenderingContext2d,
+        styles: &Array,
+        runs: &[u32],
+        coordinates: &[f32],
+    ) -> Result<(), JsValue>;
     #[wasm_bindgen(js_name = switchyardBoxes, catch)]
-    fn boxes(context: &CanvasRenderingContext2d, styles: &Array, runs: &[u32], coordinates: &[f32]) -> Result<(), JsValue>;
+    fn boxes(
+        context: &CanvasRenderingContext2d,
+        styles: &Array,
+        runs: &[u32],
+        coordinates: &[f32],
+    ) -> Result<(), JsValue>;
 }
 
 /// A batch of shapes of one kind, grouped by style.
@@ -57,7 +67,9 @@ impl DrawBatch {
     fn flatten(&mut self, values_per_shape: usize) {
         self.runs.clear();
         self.coordinates.clear();
-        for (style_index, coordinates) in self.by_style.iter_mut().enumerate().filter(|(_, coordinates)| !coordinates.is_empty()) {
+        for (style_index, coordinates) in
+            self.by_style.iter_mut().enumerate().filter(|(_, coordinates)| !coordinates.is_empty())
+        {
             self.runs.extend([style_index as u32, (coordinates.len() / values_per_shape) as u32]);
             self.coordinates.append(coordinates);
         }

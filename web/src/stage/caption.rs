@@ -18,7 +18,7 @@ const READ_MS: f64 = 1_600.0;
 
 /// The caption component.
 pub struct Caption {
-    /*>>caption*/ story: StageCaption,
+    caption: StageCaption,
     /// Wall-clock time at which the current sentence appeared, in milliseconds.
     since_ms: f64,
 }
@@ -30,7 +30,7 @@ fn caption(scene: &Scene) -> StageCaption {
 }
 
 /// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture and the whole cluster.
-/*>>picture_buttons*/ fn switch(scene: &Scene) -> Html {
+fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
     let role = role_of(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
@@ -50,7 +50,7 @@ impl Component for Caption {
 
     fn create(cx: &Context<Self>) -> Self {
         let scene = cx.props();
-        Self { story: caption(scene), since_ms: browser::now_ms() }
+        Self { caption: caption(scene), since_ms: browser::now_ms() }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
@@ -60,22 +60,26 @@ impl Component for Caption {
         let is_same_context = scene.frame.run_id == old.frame.run_id
             && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
         // Update at once when the leader changes, or a caption about the election would contradict the headline.
-        let is_same_context = is_same_context && scene.frame.leader().map(|leader| leader.id) == old.frame.leader().map(|leader| leader.id);
-        let keeps_current = scene.frame.playing && is_same_context && new_caption.text != self.story.text && now - self.since_ms < READ_MS;
+        let is_same_context = is_same_context
+            && scene.frame.leader().map(|leader| leader.id) == old.frame.leader().map(|leader| leader.id);
+        let keeps_current = scene.frame.playing
+            && is_same_context
+            && new_caption.text != self.caption.text
+            && now - self.since_ms < READ_MS;
         if keeps_current {
             return scene.ui != old.ui;
         }
-        if new_caption.text != self.story.text {
+        if new_caption.text != self.caption.text {
             self.since_ms = now;
         }
-        let has_changed = new_caption != self.story;
-        self.story = new_caption;
+        let has_changed = new_caption != self.caption;
+        self.caption = new_caption;
         has_changed || scene.ui != old.ui || scene.frame.at_end() != old.frame.at_end()
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let StageCaption { text, detail } = &self.story;
+        let StageCaption { text, detail } = &self.caption;
         if scene.ui.presentation.is_some() {
             return html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> };
         }
@@ -85,7 +89,7 @@ impl Component for Caption {
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
-                if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
+                if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.editor.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(toggled_layout))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }

@@ -6,7 +6,7 @@ use switchyard_picture::layout::message::{MINUS, PLUS};
 use switchyard_picture::numbers;
 use web_sys::{Document, Element};
 
-/*>>SVG_NAMESPACE*/ const SVG: &str = "http://www.w3.org/2000/svg";
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
 /// A reusable circle that represents one message at a time.
 pub(super) struct Dot {
@@ -22,7 +22,7 @@ pub(super) struct Dot {
 impl Dot {
     /// Creates a circle and appends it to `layer`.
     pub(super) fn new(document: &Document, layer: &Element) -> Option<Self> {
-        let circle = document.create_element_ns(Some(SVG), "circle").ok()?;
+        let circle = document.create_element_ns(Some(SVG_NAMESPACE), "circle").ok()?;
         layer.append_child(&circle).ok()?;
         Some(Self { circle, sign: None, granted: None, style: None, at: None })
     }
@@ -58,7 +58,7 @@ impl Dot {
             return;
         }
         if self.sign.is_none() {
-            let path = document.create_element_ns(Some(SVG), "path").ok();
+            let path = document.create_element_ns(Some(SVG_NAMESPACE), "path").ok();
             self.sign = path.filter(|path| layer.append_child(path).is_ok());
         }
         let Some(sign) = &self.sign else { return };

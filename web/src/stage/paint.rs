@@ -71,7 +71,7 @@ pub struct Painter {
     bars: Vec<ProgressBar>,
     dots: Vec<Dot>,
     arcs: Vec<TimerArc>,
-    /*>>layout*/ plan: StageLayout,
+    layout: StageLayout,
     /// Cached message paths, keyed by sender and receiver.
     tracks: BTreeMap<(Site, Site), Track>,
     swarm: Option<MessageSwarm>,
@@ -86,7 +86,7 @@ impl Painter {
             bars: Vec::new(),
             dots: Vec::new(),
             arcs: Vec::new(),
-            plan: StageLayout::default(),
+            layout: StageLayout::default(),
             tracks: BTreeMap::new(),
             swarm: None,
             reduced_motion: false,
@@ -107,8 +107,9 @@ impl Painter {
             if let (Ok(node), Ok(task)) = (node.parse(), task.parse()) {
                 let node = NodeId(node);
                 let task = TaskId(task);
-                let is_same_bar =
-                    |progress_bar: &&ProgressBar| progress_bar.node == node && progress_bar.task == task && progress_bar.bar.is_same_node(Some(&bar));
+                let is_same_bar = |progress_bar: &&ProgressBar| {
+                    progress_bar.node == node && progress_bar.task == task && progress_bar.bar.is_same_node(Some(&bar))
+                };
                 let done = previous_bars.iter().find(is_same_bar).and_then(|progress_bar| progress_bar.done);
                 self.bars.push(ProgressBar { node, task, bar, done });
             }
@@ -135,7 +136,7 @@ impl Painter {
         self.reduced_motion = browser::prefers_reduced_motion();
         self.tracks.clear();
         self.swarm = None;
-        self.plan = StageLayout::default();
+        self.layout = StageLayout::default();
         let Some(scene_view) = self.element(document, "yard") else { return };
         let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub")) else { return };
         let is_gateway_shown = gateway.width > 0.0;
@@ -147,21 +148,23 @@ impl Painter {
         if is_gateway_shown {
             rects.insert(Site::Gateway, gateway);
         }
-        self.plan = StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), clients_in_column };
+        self.layout =
+            StageLayout { rects, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), clients_in_column };
         if let Some(path) = self.element(document, "rails") {
-            write(&path, "d", &self.plan.rails());
+            write(&path, "d", &self.layout.rails());
         }
         if let Some(path) = self.element(document, "edge") {
             // If there are too many workers for a track each, draw one edge whose width reflects the traffic.
-            let has_worker_cards = self.plan.rects.keys().any(|site| matches!(site, Site::Worker(_)));
-            let edge = (!has_worker_cards && self.plan.grid.width > 0.0).then(|| geometry::straight(hub, self.plan.grid).path());
+            let has_worker_cards = self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
+            let edge = (!has_worker_cards && self.layout.grid.width > 0.0)
+                .then(|| geometry::straight(hub, self.layout.grid).path());
             write(&path, "d", &edge.unwrap_or_default());
         }
         self.swarm = scene_view
             .query_selector(".map-frame")
             .ok()
             .flatten()
-            .and_then(|map| MessageSwarm::over(&scene_view, relative_rect(&scene_view, &map)));
+            .and_then(|map| MessageSwarm::new(&scene_view, relative_rect(&scene_view, &map)));
         self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
@@ -177,7 +180,7 @@ impl Painter {
         let now = world.now();
         self.paint_stage(document, world, tiles);
         let fraction = now.0 as f64 / timeline_end.0.max(1) as f64;
-        slide(document.get_element_by_id("playhead"), fraction);
+        move_marker(document.get_element_by_id("playhead"), fraction);
         if let Some(clock) = document.get_element_by_id("clock") {
             let text = numbers::format_time(now);
             if clock.text_content().as_deref() != Some(&text) {
@@ -224,14 +227,14 @@ impl Painter {
         for message in world.messages() {
             let fraction = self.progress(&message, now);
             if let Some(swarm) = &mut swarm {
-                if let Some(ends) = map_endpoints(&self.plan, self.side, &message, swarm.viewport, tiles) {
-                    swarm.add(MessageStyle::of(&message, world), ends, fraction);
+                if let Some(ends) = map_endpoints(&self.layout, self.side, &message, swarm.viewport, tiles) {
+                    swarm.add(MessageStyle::from_message(&message, world), ends, fraction);
                     continue;
                 }
                 // Messages between control nodes stay SVG dots: they are few, and replies carry a plus or minus.
                 let is_between_replicas = matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
                 if let Some(point) = self.position(&message, fraction).filter(|_| !is_between_replicas) {
-                    swarm.add(MessageStyle::of(&message, world), [point; 2], 0.0);
+                    swarm.add(MessageStyle::from_message(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
@@ -241,7 +244,7 @@ impl Painter {
                 self.dots.push(dot);
             }
             let dot = &mut self.dots[used];
-            dot.set_style(MessageStyle::of(&message, world));
+            dot.set_style(MessageStyle::from_message(&message, world));
             dot.set_label(document, &layer, message.granted);
             dot.move_to(point);
             used += 1;
@@ -267,7 +270,7 @@ impl Painter {
     fn position(&mut self, message: &MessageView, fraction: f64) -> Option<Point> {
         let track = match self.tracks.entry((message.from, message.to)) {
             Entry::Occupied(entry) => entry.into_mut(),
-            Entry::Vacant(entry) => entry.insert(self.plan.track(message.from, message.to)?),
+            Entry::Vacant(entry) => entry.insert(self.layout.track(message.from, message.to)?),
         };
         Some(track.at(fraction))
     }
@@ -285,7 +288,7 @@ fn quantise(value: u32, max: u32, reduced_motion: bool) -> u32 {
 }
 
 /// Moves `marker` to `fraction` of its container's width.
-/*>>move_marker*/ fn slide(marker: Option<Element>, fraction: f64) {
+fn move_marker(marker: Option<Element>, fraction: f64) {
     let Some(marker) = marker.and_then(|marker| marker.dyn_into::<HtmlElement>().ok()) else { return };
     let left = format!("{}%", numbers::format_decimal(fraction.clamp(0.0, 1.0) * 100.0, 3));
     if marker.get_attribute("data-at").as_deref() != Some(&left) {

@@ -36,7 +36,7 @@ pub fn picture(scene: &Scene) -> Html {
                 }
                 emit_key.emit(command);
             }
-            None => roving_focus::keys(event),
+            None => roving_focus::on_key_down(event),
         };
     html! {
         <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.picture_kind.key()} data-group="" {onclick} {onkeydown}
@@ -95,7 +95,7 @@ impl PicturePainter {
             self.size = [bounds.width() / zoom, bounds.height() / zoom];
         }
         let canvas = Canvas::new(frame, ui.lang, self.size);
-        let mut svg = SvgBuilder::painting(Colour::variable);
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
         let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
         let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
@@ -108,8 +108,9 @@ impl PicturePainter {
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let text = (picture.describe)(frame, ui.lang).join(" ");
-            let stale =
-                document.get_element_by_id("description").filter(|element| element.text_content().as_ref() != Some(&text));
+            let stale = document
+                .get_element_by_id("description")
+                .filter(|element| element.text_content().as_ref() != Some(&text));
             stale.inspect(|description| description.set_text_content(Some(&text)));
         }
     }

@@ -28,12 +28,12 @@ pub fn ring(scene: &Scene) -> Html {
     let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
     let tab_stop = roving_focus::tab_stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
     html! {
-        <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={roving_focus::keys}>
+        <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={roving_focus::on_key_down}>
             <div class="hub" data-site="hub"></div>
             { mesh(&scene.frame.view) }
-            <div class="middle">{ middle(scene) }</div>
+            <div class="middle">{ centre_summary(scene) }</div>
             { for nodes.iter().enumerate().map(|(index, node)| html! {
-                <Glyph key={node.id.0} model={ControlNodeModel::of(node, nodes, vocabulary)} {index} {count} {vocabulary}
+                <Glyph key={node.id.0} model={ControlNodeModel::new(node, nodes, vocabulary)} {index} {count} {vocabulary}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
                     chosen={scene.ui.selected == Selected::Replica(node.id)} is_tab_stop={tab_stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
@@ -86,7 +86,7 @@ fn mesh(view: &View) -> Html {
     }
 }
 
-/*>>centre_summary*/ fn middle(scene: &Scene) -> Html {
+fn centre_summary(scene: &Scene) -> Html {
     let Some([term, status, committed]) = centre_label(&scene.frame, scene.ui.lang) else { return html! {} };
     html! { <><strong data-about={TERM}>{ term }</strong><span>{ status }</span><span>{ committed }</span></> }
 }

@@ -10,7 +10,7 @@ use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};
 
 impl FocusMove {
     /// Returns the index of the nearest member in this direction, with sideways distance counting double. Left and right wrap to the adjacent row.
-    /*>>target_member*/ fn member(self, current: usize, positions: &[(f64, f64)]) -> Option<usize> {
+    fn target_member(self, current: usize, positions: &[(f64, f64)]) -> Option<usize> {
         let (x, y) = *positions.get(current)?;
         let project = |(dx, dy): (f64, f64)| match self {
             Self::Left => (-dx, dy),
@@ -59,7 +59,7 @@ pub fn tabindex(is_stop: bool) -> &'static str {
 }
 
 /// Attribute set on a member that was focused by keyboard. It is set when the focus arrives, because browsers may later apply `:focus-visible` to a clicked element too.
-/*>>KEYBOARD_FOCUS_ATTRIBUTE*/ const BY_KEYS: &str = "data-keys";
+const KEYBOARD_FOCUS_ATTRIBUTE: &str = "data-keys";
 
 /// Returns a focus handler that records `subject` as the last focused member.
 pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEvent> {
@@ -73,18 +73,19 @@ pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEv
 pub fn note_focus(event: &FocusEvent) {
     if let Some(member) = event.target_dyn_into::<Element>() {
         // The call fails only for a malformed attribute name.
-        let _ = member.toggle_attribute_with_force(BY_KEYS, member.matches(":focus-visible").unwrap_or(false));
+        let _ = member
+            .toggle_attribute_with_force(KEYBOARD_FOCUS_ATTRIBUTE, member.matches(":focus-visible").unwrap_or(false));
     }
 }
 
 /// Handles navigation keys in a group, which is an element with `data-group` whose members have `data-member`.
-/*>>on_key_down*/ pub fn keys(event: KeyboardEvent) {
+pub fn on_key_down(event: KeyboardEvent) {
     if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
     }
-    let Some(direction) = FocusMove::of_key(&event.key()) else { return };
+    let Some(direction) = FocusMove::from_key(&event.key()) else { return };
     let Some(focused) = event.target_dyn_into::<Element>() else { return };
-    if !focused.has_attribute(BY_KEYS) {
+    if !focused.has_attribute(KEYBOARD_FOCUS_ATTRIBUTE) {
         return;
     }
     let Some(group) = focused.closest("[data-group]").ok().flatten() else { return };
@@ -92,17 +93,17 @@ pub fn note_focus(event: &FocusEvent) {
     // SVG elements are not `HtmlElement`s but also have a `focus` method, hence the unchecked cast.
     let members: Vec<HtmlElement> =
         (0..found.length()).filter_map(|index| Some(found.get(index)?.unchecked_into())).collect();
-    let positions: Vec<_> = members.iter().map(middle).collect();
+    let positions: Vec<_> = members.iter().map(centre).collect();
     let current = members.iter().position(|member| focused.is_same_node(Some(member)));
     event.prevent_default();
-    if let Some(next) = current.and_then(|current| direction.member(current, &positions)) {
+    if let Some(next) = current.and_then(|current| direction.target_member(current, &positions)) {
         // If the member cannot be focused, the focus stays where it is.
         let _ = members[next].focus();
     }
 }
 
 /// Returns the centre of the card that contains `member`, or of `member` itself if there is none.
-/*>>centre*/ fn middle(member: &HtmlElement) -> (f64, f64) {
+fn centre(member: &HtmlElement) -> (f64, f64) {
     let member: &Element = member;
     let card = member.closest("[data-site]").ok().flatten();
     let bounds = card.as_ref().unwrap_or(member).get_bounding_client_rect();
@@ -127,7 +128,7 @@ mod tests {
                 let mut reached = vec![start];
                 let mut visited = 0;
                 while let Some(current) = reached.get(visited).copied() {
-                    let next = ALL.into_iter().filter_map(|direction| direction.member(current, &positions));
+                    let next = ALL.into_iter().filter_map(|direction| direction.target_member(current, &positions));
                     let new: Vec<_> = next.filter(|next| !reached.contains(next)).collect();
                     new.into_iter().for_each(|next| {
                         if !reached.contains(&next) {
@@ -144,7 +145,7 @@ mod tests {
     #[test]
     fn arrows_keep_to_rows_and_columns_of_cards() {
         let positions: Vec<_> = (0..8).map(|n| (f64::from(n % 4) * 130.0, f64::from(n / 4) * 120.0)).collect();
-        let navigate = |current, direction: FocusMove| direction.member(current, &positions);
+        let navigate = |current, direction: FocusMove| direction.target_member(current, &positions);
         assert_eq!(
             [navigate(1, FocusMove::Right), navigate(1, FocusMove::Down), navigate(6, FocusMove::Up)],
             [Some(2), Some(5), Some(2)]
@@ -154,7 +155,10 @@ mod tests {
             [Some(4), Some(3)],
             "a row goes on in the next"
         );
-        assert_eq!([navigate(7, FocusMove::Right), navigate(0, FocusMove::Left), navigate(0, FocusMove::Up)], [None; 3]);
+        assert_eq!(
+            [navigate(7, FocusMove::Right), navigate(0, FocusMove::Left), navigate(0, FocusMove::Up)],
+            [None; 3]
+        );
         assert_eq!([navigate(5, FocusMove::First), navigate(5, FocusMove::Last)], [Some(0), Some(7)]);
     }
 

@@ -12,14 +12,14 @@ const CLASSES: usize = 8;
 /// Number of term colours: one for term 0, and six that later terms cycle through.
 const TERMS: usize = 7;
 /// Size of the palette: the class colours, the term colours and one default colour.
-/*>>COLOUR_COUNT*/ const TINTS: usize = CLASSES + TERMS + 1;
+const COLOUR_COUNT: usize = CLASSES + TERMS + 1;
 
 /// The appearance of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct MessageStyle {
     shape: Shape,
     /// Index into the palette of class, term and default colours.
-    /*>>colour_index*/ tint: u8,
+    colour_index: u8,
     lost: bool,
 }
 
@@ -37,7 +37,7 @@ enum Shape {
 
 impl MessageStyle {
     /// Returns the style of `message`. The shape depends on its kind. The colour depends on its task's class or, between control nodes, on the sender's term.
-    /*>>from_message*/ pub(super) fn of(message: &MessageView, world: &World) -> Self {
+    pub(super) fn from_message(message: &MessageView, world: &World) -> Self {
         let shape = match message.what {
             MessageKind::Submit
             | MessageKind::Order
@@ -70,7 +70,7 @@ impl MessageStyle {
             (_, _, Some((_, class))) => class.index() % CLASSES,
             _ => CLASSES + TERMS,
         };
-        Self { shape, tint: colour_index as u8, lost: message.lost }
+        Self { shape, colour_index: colour_index as u8, lost: message.lost }
     }
 
     /// Returns the CSS classes for this style.
@@ -85,7 +85,7 @@ impl MessageStyle {
             Shape::Heartbeat => "heartbeat",
         };
         let lost_class = if self.lost { " lost" } else { "" };
-        match usize::from(self.tint) {
+        match usize::from(self.colour_index) {
             class @ 0..CLASSES => format!("{shape}{lost_class} c-{class}"),
             term @ CLASSES.. if term < CLASSES + TERMS => {
                 format!("{shape}{lost_class} of-term {}", ring::term_class((term - CLASSES) as u64))
@@ -96,15 +96,16 @@ impl MessageStyle {
 
     /// Returns the position of this style in [`Self::all`].
     pub(super) fn index(self) -> usize {
-        (self.shape as usize * TINTS + usize::from(self.tint)) * 2 + usize::from(self.lost)
+        (self.shape as usize * COLOUR_COUNT + usize::from(self.colour_index)) * 2 + usize::from(self.lost)
     }
 
     /// Returns all styles in index order.
     pub(super) fn all() -> impl Iterator<Item = Self> {
         let shapes =
             [Shape::Request, Shape::Vote, Shape::Append, Shape::Reply, Shape::VoteReply, Shape::Ack, Shape::Heartbeat];
-        let combinations = shapes.into_iter().flat_map(|shape| (0..TINTS as u8).map(move |colour_index| (shape, colour_index)));
-        combinations.flat_map(|(shape, colour_index)| [false, true].map(|lost| Self { shape, tint: colour_index, lost }))
+        let combinations =
+            shapes.into_iter().flat_map(|shape| (0..COLOUR_COUNT as u8).map(move |colour_index| (shape, colour_index)));
+        combinations.flat_map(|(shape, colour_index)| [false, true].map(|lost| Self { shape, colour_index, lost }))
     }
 
     /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled, and opacity.
@@ -114,7 +115,7 @@ impl MessageStyle {
             Shape::Ack => 2.2,
             _ => 2.8,
         };
-        let colour = match usize::from(self.tint) {
+        let colour = match usize::from(self.colour_index) {
             class @ 0..CLASSES => colours.class(class as u16),
             term if term > CLASSES && term < CLASSES + TERMS => colours.term((term - CLASSES - 1) as u64),
             _ => &colours.soft,

@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 
 /// Stroke width of hollow discs, in pixels.
-/*>>STROKE_WIDTH*/ const LINE: f64 = 1.2;
+const STROKE_WIDTH: f64 = 1.2;
 
 /// The message canvas and the discs queued for the next frame.
 pub(super) struct MessageSwarm {
@@ -24,7 +24,7 @@ pub(super) struct MessageSwarm {
 
 impl MessageSwarm {
     /// Sets up the canvas to cover all of `scene_view`. Returns `None` if the map is not visible.
-    /*>>new*/ pub(super) fn over(scene_view: &Element, viewport: Rect) -> Option<Self> {
+    pub(super) fn new(scene_view: &Element, viewport: Rect) -> Option<Self> {
         if viewport.width <= 0.0 {
             return None;
         }
@@ -40,7 +40,7 @@ impl MessageSwarm {
         let height = scene_view.scroll_height();
         set_size(width, height)?;
         let (context, _) = batch::prepare_context(&canvas, f64::from(width), f64::from(height))?;
-        context.set_line_width(LINE);
+        context.set_line_width(STROKE_WIDTH);
         let colours = Colours::read();
         let to_js = |style: MessageStyle| {
             let (radius, colour, filled, opacity) = style.swarm_style(&colours);

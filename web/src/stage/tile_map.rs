@@ -40,7 +40,7 @@ pub enum Msg {
     /// The pointer or the keyboard focus left the map.
     Leave,
     /// An arrow key was pressed. Holds the offset in columns and rows.
-    /*>>MoveFocus*/ Go(i64, i64),
+    MoveFocus(i64, i64),
     /// A zoom by the given factor, or `None` to fit the map to its container.
     Zoom(Option<f64>),
 }
@@ -62,14 +62,14 @@ struct TileStyle {
 }
 
 impl TileStyle {
-    /*>>from_worker*/ fn of(worker: &WorkerView) -> Self {
-        Self { heat: Heat::of(worker), waiting: worker.queue.length.min(FULL_QUEUE) as u8 }
+    fn from_worker(worker: &WorkerView) -> Self {
+        Self { heat: Heat::from_worker(worker), waiting: worker.queue.length.min(FULL_QUEUE) as u8 }
     }
 }
 
 /// The worker map component.
 pub struct TileMap {
-    /*>>container*/ frame: NodeRef,
+    container: NodeRef,
     canvas: NodeRef,
     resize_watcher: Option<ResizeWatcher>,
     /// Width and height of the container, in pixels.
@@ -84,7 +84,7 @@ pub struct TileMap {
     /// The style in which each tile was last painted.
     painted: Vec<TileStyle>,
     /// Whether the last paint outlined any tiles as differing from the compared branch.
-    /*>>has_outlines*/ framed: bool,
+    has_outlines: bool,
     batch: DrawBatch,
     target: Option<NodeId>,
     /// The active touches.
@@ -104,7 +104,7 @@ impl Component for TileMap {
 
     fn create(_cx: &Context<Self>) -> Self {
         Self {
-            frame: NodeRef::default(),
+            container: NodeRef::default(),
             canvas: NodeRef::default(),
             resize_watcher: None,
             available_size: (0.0, 0.0),
@@ -114,7 +114,7 @@ impl Component for TileMap {
             layout_key: LayoutKey::default(),
             colours: None,
             painted: Vec::new(),
-            framed: false,
+            has_outlines: false,
             batch: DrawBatch::default(),
             target: None,
             fingers: Vec::new(),
@@ -125,7 +125,7 @@ impl Component for TileMap {
         match msg {
             Msg::Resized => return self.measure(),
             Msg::Scrolled => {
-                let container = self.frame.cast::<Element>();
+                let container = self.container.cast::<Element>();
                 self.scroll = container.map_or((0, 0), |container| (container.scroll_left(), container.scroll_top()));
                 self.publish_layout(cx);
                 return false;
@@ -136,7 +136,7 @@ impl Component for TileMap {
             }
             Msg::Finger(id, position) => return self.pinch(id, position),
             Msg::Leave => return self.target.take().is_some(),
-            Msg::Go(columns, rows) => {
+            Msg::MoveFocus(columns, rows) => {
                 let current = self.target.or(match cx.props().ui.selected {
                     Selected::Worker(id) => Some(id),
                     _ => None,
@@ -200,7 +200,11 @@ impl Component for TileMap {
                 // A trackpad pinch arrives as a wheel event with the control key set.
                 if event.ctrl_key() {
                     event.prevent_default();
-                    link.send_message(Msg::Zoom(Some(if event.delta_y() < 0.0 { WHEEL_ZOOM_STEP } else { 1.0 / WHEEL_ZOOM_STEP })));
+                    link.send_message(Msg::Zoom(Some(if event.delta_y() < 0.0 {
+                        WHEEL_ZOOM_STEP
+                    } else {
+                        1.0 / WHEEL_ZOOM_STEP
+                    })));
                 }
             }
         };
@@ -212,9 +216,9 @@ impl Component for TileMap {
         };
         html! {
             <div class="map" data-site="grid" data-testid="field" data-count={count.to_string()}>
-                <div class="map-frame" id={scene.frame.side.id("field")} ref={self.frame.clone()} tabindex="0" role="application" data-testid="field-map"
+                <div class="map-frame" id={scene.frame.side.id("field")} ref={self.container.clone()} tabindex="0" role="application" data-testid="field-map"
                     data-aim={target.map(|id| id.0.to_string())} aria-label={scene.fill(Text::FieldLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.id("field-said")}
-                    onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.keys(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
+                    onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.key_handler(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
                     <canvas ref={self.canvas.clone()} aria-hidden="true" ~style={format!("width:{width}px;height:{height}px")}
                         {onpointermove} onpointerdown={finger(true)} onpointerup={finger(false)} onpointercancel={finger(false)}
                         onpointerleave={link.callback(|_| Msg::Leave)} {onclick} />
@@ -245,7 +249,7 @@ impl Component for TileMap {
 
 impl TileMap {
     fn measure(&mut self) -> bool {
-        let Some(container) = self.frame.cast::<Element>() else { return false };
+        let Some(container) = self.container.cast::<Element>() else { return false };
         let bounds = container.get_bounding_client_rect();
         let size = ((bounds.width() - 2.0).floor().max(0.0), (bounds.height() - 2.0).floor().max(0.0));
         std::mem::replace(&mut self.available_size, size) != size
@@ -269,16 +273,16 @@ impl TileMap {
         before != after
     }
 
-    /*>>key_handler*/ fn keys(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
+    fn key_handler(&self, cx: &Context<Self>) -> impl Fn(KeyboardEvent) + 'static {
         let link = cx.link().clone();
         let emit = cx.props().emit.clone();
         let target = self.target;
         move |event: KeyboardEvent| {
             match (event.key().as_str(), target) {
-                ("ArrowLeft", _) => link.send_message(Msg::Go(-1, 0)),
-                ("ArrowRight", _) => link.send_message(Msg::Go(1, 0)),
-                ("ArrowUp", _) => link.send_message(Msg::Go(0, -1)),
-                ("ArrowDown", _) => link.send_message(Msg::Go(0, 1)),
+                ("ArrowLeft", _) => link.send_message(Msg::MoveFocus(-1, 0)),
+                ("ArrowRight", _) => link.send_message(Msg::MoveFocus(1, 0)),
+                ("ArrowUp", _) => link.send_message(Msg::MoveFocus(0, -1)),
+                ("ArrowDown", _) => link.send_message(Msg::MoveFocus(0, 1)),
                 ("Enter", Some(id)) => emit.emit(Command::Select(Selected::Worker(id))),
                 _ => return,
             }
@@ -317,7 +321,7 @@ impl TileMap {
         let is_new_layout = self.layout_key != layout_key;
         if is_new_layout {
             let regions = shown.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
-            self.layout = MapLayout::of(regions, width, height);
+            self.layout = MapLayout::new(regions, width, height);
             self.layout_key = layout_key;
         }
         self.publish_layout(cx);
@@ -329,14 +333,18 @@ impl TileMap {
             self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
         let Some((_, _, colours)) = &self.colours else { return };
-        let tile_styles: Vec<_> = shown.iter().map(|worker| TileStyle::of(worker)).collect();
+        let tile_styles: Vec<_> = shown.iter().map(|worker| TileStyle::from_worker(worker)).collect();
         let differing = &scene.frame.contrast.workers;
         // Outlines extend beyond their tiles, so drawing or removing them needs a full repaint.
-        let has_outlines = std::mem::replace(&mut self.framed, !differing.is_empty()) || self.framed;
-        let repaints_all = has_outlines || is_new_layout || was_cleared || !are_colours_current || self.painted.len() != tile_styles.len();
+        let has_outlines = std::mem::replace(&mut self.has_outlines, !differing.is_empty()) || self.has_outlines;
+        let repaints_all = has_outlines
+            || is_new_layout
+            || was_cleared
+            || !are_colours_current
+            || self.painted.len() != tile_styles.len();
         if repaints_all {
             context.clear_rect(0.0, 0.0, width, height);
-            self.names(&context, colours);
+            self.paint_region_names(&context, colours);
         }
         let shows_queues = tile_styles.len() <= TILES_MAX;
         for (index, (style, tile)) in tile_styles.iter().zip(&self.layout.tiles).enumerate() {
@@ -346,14 +354,17 @@ impl TileMap {
             let side = tile.side();
             let [x, y, side_px] = [tile.x, tile.y, side].map(|length| length as f32);
             if !repaints_all {
-                self.batch.add(WIPE, [x, y, side_px, side_px]);
+                self.batch.add(ERASE_STYLE, [x, y, side_px, side_px]);
             }
-            self.batch.add(HEAT + style.heat as usize, [x, y, side_px, side_px]);
+            self.batch.add(FIRST_HEAT_STYLE + style.heat as usize, [x, y, side_px, side_px]);
             if shows_queues && style.waiting > 0 {
                 // A bar along the bottom shows the queue length.
                 let bar_height = (side * 0.22).max(2.0);
                 let bar_width = side * f64::from(style.waiting) / FULL_QUEUE as f64;
-                self.batch.add(BAR, [x, (tile.y + side - bar_height) as f32, bar_width as f32, bar_height as f32]);
+                self.batch.add(
+                    QUEUE_BAR_STYLE,
+                    [x, (tile.y + side - bar_height) as f32, bar_width as f32, bar_height as f32],
+                );
             }
         }
         self.batch.draw_boxes(&context, &styles(colours));
@@ -361,7 +372,7 @@ impl TileMap {
         self.painted = tile_styles;
     }
 
-    /*>>paint_region_names*/ fn names(&self, context: &CanvasRenderingContext2d, colours: &Colours) {
+    fn paint_region_names(&self, context: &CanvasRenderingContext2d, colours: &Colours) {
         context.set_global_alpha(1.0);
         context.set_fill_style_str(&colours.soft);
         context.set_font(&format!("11px {}", colours.font_family));
@@ -406,11 +417,11 @@ impl TileMap {
 }
 
 /// Index in `styles` of the style that erases a tile.
-/*>>ERASE_STYLE*/ const WIPE: usize = 0;
+const ERASE_STYLE: usize = 0;
 /// Index in `styles` of the first heat level.
-/*>>FIRST_HEAT_STYLE*/ const HEAT: usize = 1;
+const FIRST_HEAT_STYLE: usize = 1;
 /// Index in `styles` of the queue bar.
-/*>>QUEUE_BAR_STYLE*/ const BAR: usize = HEAT + Heat::ALL.len();
+const QUEUE_BAR_STYLE: usize = FIRST_HEAT_STYLE + Heat::ALL.len();
 
 /// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js` expects.
 fn styles(colours: &Colours) -> Array {

@@ -18,11 +18,11 @@ use super::present::PresentRequest;
 use super::script::ScriptRequest;
 use super::selection::Selected;
 use super::ui::{Dialog, Ui};
+use history::{compare, jump, redo, undo};
 use node::{
     UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair, isolate, joint_change,
     lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
 };
-use history::{compare, jump, redo, undo};
 use service::{roll_out, scale};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
@@ -57,7 +57,7 @@ pub struct ActionContext<'a> {
 
 impl<'a> ActionContext<'a> {
     /// Creates the context from the displayed frame and the UI state.
-    /*>>new*/ pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
+    pub fn new(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
             frame,
             selected: ui.selected,
@@ -75,12 +75,12 @@ impl<'a> ActionContext<'a> {
     /// # Errors
     /// Returns an error with a localised reason if the action is unavailable or would have no effect.
     pub fn command(&self, action: &Action) -> Result<Command, String> {
-        rule(self, action.verb)
+        command_for(self, action.verb)
     }
 }
 
 /// Returns the command for `verb`, or the reason why it is unavailable.
-/*>>command_for*/ fn rule(context: &ActionContext, verb: Verb) -> Result<Command, String> {
+fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
     match verb {
         Verb::Start => to_start(context),
         Verb::StepBack => step_back(context),
@@ -190,7 +190,11 @@ fn refuse(context: &ActionContext, text: Text) -> Result<Command, String> {
 }
 
 fn play(context: &ActionContext) -> Command {
-    if context.frame.at_end() && !context.frame.playing { Command::Replay } else { Command::Play(!context.frame.playing) }
+    if context.frame.at_end() && !context.frame.playing {
+        Command::Replay
+    } else {
+        Command::Play(!context.frame.playing)
+    }
 }
 
 fn to_start(context: &ActionContext) -> Result<Command, String> {
@@ -260,7 +264,11 @@ fn cluster(context: &ActionContext) -> Result<Command, String> {
 
 /// Toggles the dialog that turns the run into an exercise, unless the page is embedded.
 fn make_exercise(context: &ActionContext) -> Result<Command, String> {
-    if context.embedded { refuse(context, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::ExerciseMaker)) }
+    if context.embedded {
+        refuse(context, Text::QuotedAlready)
+    } else {
+        Ok(Command::ToggleDialog(Dialog::ExerciseMaker))
+    }
 }
 
 /// Toggles the dialog with the embed code, unless the page is already embedded.
@@ -296,7 +304,9 @@ fn race(context: &ActionContext) -> Result<Command, String> {
 /// Opens a race between the current work predictor and the exact one, unless the predictor is already exact.
 fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
     match race(context)? {
-        Command::Race(true) if context.frame.view.predict_policy.key == "exact" => refuse(context, Text::NothingPredicted),
+        Command::Race(true) if context.frame.view.predict_policy.key == "exact" => {
+            refuse(context, Text::NothingPredicted)
+        }
         Command::Race(true) => Ok(Command::RaceExactPredictor),
         other => Ok(other),
     }

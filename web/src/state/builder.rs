@@ -84,7 +84,7 @@ pub struct BuilderState {
 impl BuilderState {
     /// Creates the state for a run, with its first tier selected, or the control plane if it has no tiers.
     pub fn new(session: &Session, run_id: u32) -> Self {
-        let system = Rc::new(System::of(session.to_config()));
+        let system = Rc::new(System::from_config(session.to_config()));
         Self {
             selected: if system.tiers.is_empty() { Part::Control } else { Part::Tier(0) },
             system,
@@ -100,14 +100,14 @@ impl BuilderState {
     }
 
     /// Restores the state from a link's `token`, which is the path of the searched variable if there was a search.
-    /*>>from_link_token*/ pub fn of_link_word(token: &str, session: &Session, run_id: u32) -> Self {
+    pub fn from_link_token(token: &str, session: &Session, run_id: u32) -> Self {
         let state = Self::new(session, run_id);
         let varied = state.system.variables.iter().any(|variable| variable.path == token).then(|| token.to_owned());
         Self { is_search_due: varied.is_some(), varied, ..state }
     }
 
     /// Returns the token that represents this state in a link.
-    /*>>link_token*/ pub fn link_word(&self) -> String {
+    pub fn link_token(&self) -> String {
         self.varied.as_deref().filter(|_| self.search.is_some()).unwrap_or("open").to_owned()
     }
 

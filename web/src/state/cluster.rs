@@ -35,7 +35,7 @@ impl ClusterDump {
     }
 
     /// Returns the dump that a link or its fragment refers to, or `None` for a link to a run.
-    /*>>from_link*/ pub fn of_link(link: &str) -> Option<Self> {
+    pub fn from_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
             EXAMPLE => Some(Self::new(Source::Example)),
             fragment => fragment.starts_with(LINK_PREFIX).then(|| Self::new(Source::Link(fragment.to_owned()))),
@@ -67,7 +67,7 @@ mod tests {
     #[test]
     fn a_link_leads_to_a_cluster_or_to_a_run() {
         let links = ["cluster", "https://example.org/play/#k1.eJw\n", "jobs", "https://example.org/cluster"];
-        let fragments = links.map(|link| ClusterDump::of_link(link).map(|dump| dump.fragment()));
+        let fragments = links.map(|link| ClusterDump::from_link(link).map(|dump| dump.fragment()));
         assert_eq!(fragments, [Some("cluster".into()), Some("k1.eJw".into()), None, None]);
     }
 }

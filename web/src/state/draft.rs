@@ -55,7 +55,8 @@ impl Draft {
 }
 
 fn read_all(key: &str) -> Vec<Draft> {
-    let stored: Option<Vec<String>> = browser::load(&storage_key(key)).and_then(|json| serde_json::from_str(&json).ok());
+    let stored: Option<Vec<String>> =
+        browser::load(&storage_key(key)).and_then(|json| serde_json::from_str(&json).ok());
     let mut texts = stored.unwrap_or_default().into_iter();
     std::iter::from_fn(|| Some(Draft { base: texts.next()?, text: texts.next()? })).collect()
 }

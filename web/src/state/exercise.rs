@@ -25,13 +25,15 @@ pub struct ActiveExercise {
     /// The completion code, if the inputs solve the exercise. Playback may not have revealed that yet.
     code: Option<String>,
     /// Whether playback has reached the time at which the exercise is solved.
-    /*>>is_revealed*/ is_seen: bool,
+    is_revealed: bool,
 }
 
 impl PartialEq for ActiveExercise {
     fn eq(&self, other: &Self) -> bool {
         // The other fields are derived from these.
-        Rc::ptr_eq(&self.assignment, &other.assignment) && self.inputs == other.inputs && self.is_seen == other.is_seen
+        Rc::ptr_eq(&self.assignment, &other.assignment)
+            && self.inputs == other.inputs
+            && self.is_revealed == other.is_revealed
     }
 }
 
@@ -49,7 +51,7 @@ pub(crate) enum GoalStatus {
 impl ActiveExercise {
     /// Creates an attempt with no inputs.
     pub fn new(assignment: Assignment) -> Self {
-        Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_seen: false }
+        Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_revealed: false }
     }
 
     /// Parses an exercise from a key, a link or a file's text, for the student named in the page URL.
@@ -66,23 +68,28 @@ impl ActiveExercise {
     }
 
     /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL, then the built-in ones.
-    /*>>from_config*/ pub fn of_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
+    pub fn from_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
         let scenario = &config.scenario;
         // The title distinguishes an exercise from a scenario whose parameter was adjusted to give the same run.
-        let has_same_scenario = |exercise: &Self| exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario);
+        let has_same_scenario =
+            |exercise: &Self| exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario);
         let matches_config = |exercise: &Self| {
-            *exercise.assignment.additions() == config.additions && has_same_scenario(exercise) || exercise.is_attempted_in(config)
+            *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
+                || exercise.is_attempted_in(config)
         };
         let from_url = || Self::parse(&address::exercise()?).ok().filter(matches_config);
         let builtin = || {
-            Assignment::released(exercise::of_scenario(config.as_scenario()?)?).map(Self::for_student).filter(has_same_scenario)
+            Assignment::released(exercise::of_scenario(config.as_scenario()?)?)
+                .map(Self::for_student)
+                .filter(has_same_scenario)
         };
         current.cloned().filter(matches_config).or_else(from_url).or_else(builtin)
     }
 
     /// Returns whether the configuration is this coding exercise's scenario, with any script and seed.
     fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
-        let attempt = self.assignment.coding().and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
+        let attempt =
+            self.assignment.coding().and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
         let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
         expected.is_some_and(|expected| expected.scenario.runs_like(scenario) && expected.additions == *additions)
     }
@@ -123,7 +130,7 @@ impl ActiveExercise {
 
     /// Returns the localised title, or `None` if it is empty.
     pub fn title(&self, lang: Lang) -> Option<&str> {
-        Some(self.assignment.file().title.say(lang.tag())).filter(|title| !title.is_empty())
+        Some(self.assignment.file().title.translate(lang.tag())).filter(|title| !title.is_empty())
     }
 
     /// Returns the exercise's scenario.
@@ -134,7 +141,7 @@ impl ActiveExercise {
     /// Returns whether applying a policy restarts the exercise. It does if no inputs or time remain, and in a built-in exercise that allows only one input. A teacher's exercise may instead depend on the timing.
     pub fn starts_over_for_policy(&self, is_at_end: bool) -> bool {
         let max = self.assignment.exercise().inputs_max;
-        self.inputs.len() >= max || is_at_end || max == 1 && !self.assignment.is_own()
+        self.inputs.len() >= max || is_at_end || max == 1 && !self.assignment.is_custom()
     }
 
     /// Returns whether `inputs` are the inputs that were last graded.
@@ -149,26 +156,27 @@ impl ActiveExercise {
         let outcome = (!inputs.is_empty()).then(|| self.assignment.grade(inputs));
         let solved = matches!(&outcome, Some(Ok(grade)) if grade.is_solved(exercise));
         let code = solved.then(|| self.assignment.code(inputs).ok()).flatten();
-        Self { assignment: Rc::clone(&self.assignment), inputs: inputs.to_vec(), outcome, code, is_seen: false }
+        Self { assignment: Rc::clone(&self.assignment), inputs: inputs.to_vec(), outcome, code, is_revealed: false }
     }
 
     /// Returns a copy marked as solved if playback has just reached the last goal.
     pub fn reveal_solved(&self, now: Time, is_finished: bool) -> Option<Self> {
-        let is_due = self.code.is_some() && !self.is_seen;
-        let is_revealed = is_due && self.goals(now, is_finished).iter().all(|status| matches!(status, GoalStatus::Reached(_)));
-        is_revealed.then(|| Self { is_seen: is_revealed, ..self.clone() })
+        let is_due = self.code.is_some() && !self.is_revealed;
+        let is_revealed =
+            is_due && self.goals(now, is_finished).iter().all(|status| matches!(status, GoalStatus::Reached(_)));
+        is_revealed.then(|| Self { is_revealed, ..self.clone() })
     }
 
     /// Returns the completion code once playback has shown that the exercise is solved.
     pub fn code(&self) -> Option<&str> {
-        self.code.as_deref().filter(|_| self.is_seen)
+        self.code.as_deref().filter(|_| self.is_revealed)
     }
 
     /// Stores a completion code for the lesson pages to read.
     pub fn store_for_lessons(&self, code: &str) {
         let stored = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
         let mut stored: BTreeMap<String, serde_json::Value> = stored.unwrap_or_default();
-        let lesson = if self.assignment.is_own() { self.assignment.name() } else { self.assignment.exercise().key };
+        let lesson = if self.assignment.is_custom() { self.assignment.name() } else { self.assignment.exercise().key };
         stored.insert(format!("{lesson}-code"), code.into());
         browser::store(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
@@ -179,7 +187,7 @@ impl ActiveExercise {
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];
         };
-        let solved = self.is_seen;
+        let solved = self.is_revealed;
         let reached = (0..reach.len()).map(|index| match grade.reached.get(index) {
             Some(at) if solved || *at <= now => GoalStatus::Reached(Some(*at)),
             _ => GoalStatus::Open,
@@ -190,14 +198,14 @@ impl ActiveExercise {
             _ => GoalStatus::Open,
         });
         let final_conditions = grade.end.iter().map(|&holds| {
-    if holds && (solved || is_finished) {
-        GoalStatus::Reached(None)
-    } else if !holds && is_finished {
-        GoalStatus::Missed
-    } else {
-        GoalStatus::Open
-    }
-});
+            if holds && (solved || is_finished) {
+                GoalStatus::Reached(None)
+            } else if !holds && is_finished {
+                GoalStatus::Missed
+            } else {
+                GoalStatus::Open
+            }
+        });
         reached.chain(invariants).chain(final_conditions).collect()
     }
 }
@@ -207,7 +215,7 @@ mod tests {
     use super::*;
     use switchyard::scenario::from_text;
 
-    /*>>goal_symbols*/ fn marks(exercise: &ActiveExercise, now: u64, is_finished: bool) -> String {
+    fn goal_symbols(exercise: &ActiveExercise, now: u64, is_finished: bool) -> String {
         let symbol = |status: &GoalStatus| match status {
             GoalStatus::Open => '-',
             GoalStatus::Reached(_) => '+',
@@ -219,22 +227,26 @@ mod tests {
     #[test]
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
         let exercise = ActiveExercise::new(Assignment::builtin("queues").unwrap());
-        assert_eq!(marks(&exercise, 60, true), "---", "nothing was done");
+        assert_eq!(goal_symbols(&exercise, 60, true), "---", "nothing was done");
         let late =
             exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());
         assert_eq!(
-            [marks(&late, 12, false), marks(&late, 20, false)],
+            [goal_symbols(&late, 12, false), goal_symbols(&late, 20, false)],
             ["---", "+--"],
             "the queue grows during the pause"
         );
-        assert_eq!(marks(&late, 60, true), "+-x", "the line is too long by then");
+        assert_eq!(goal_symbols(&late, 60, true), "+-x", "the line is too long by then");
         let done =
             exercise.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap());
-        assert_eq!([marks(&done, 16, false), marks(&done, 59, false)], ["+--", "++-"], "nothing is told ahead");
+        assert_eq!(
+            [goal_symbols(&done, 16, false), goal_symbols(&done, 59, false)],
+            ["+--", "++-"],
+            "nothing is told ahead"
+        );
         assert!(done.code().is_none());
         assert!(done.reveal_solved(Time(59_000_000), false).is_none());
         let done = done.reveal_solved(Time(60_000_000), true).unwrap();
-        assert_eq!(marks(&done, 0, false), "+++", "what was seen stays");
+        assert_eq!(goal_symbols(&done, 0, false), "+++", "what was seen stays");
         assert!(done.code().is_some_and(|code| code.starts_with("SY1.queues.")));
         assert!(!exercise.is_graded_for(&done.inputs));
         assert!(done != late);

@@ -96,8 +96,8 @@ impl JobTable {
     }
 
     /// Reconstructs the table from a configuration that it generated, and from the `settings` and `practice` parameters of its link.
-    /*>>from_config*/ pub fn of_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
-        let (set, method) = JobSet::of(config, Settings::from_link_word(settings))?;
+    pub fn from_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
+        let (set, method) = JobSet::from_config(config, Settings::from_link_word(settings))?;
         let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
         // Links are untrusted, so accept the seed only if it generates this table.
         let seed = practice.and_then(|seed| seed.parse().ok());
@@ -111,15 +111,15 @@ impl JobTable {
     pub fn example() -> Self {
         let rows = table::pasted("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
         let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
-        Self::new(rows, Method::Of(Discipline::Srtf), rules.into())
+        Self::new(rows, Method::Basic(Discipline::Srtf), rules.into())
     }
 
     /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as `practice=rr`.
-    /*>>from_fragment*/ pub fn of_fragment(fragment: &str) -> Option<Self> {
+    pub fn from_fragment(fragment: &str) -> Option<Self> {
         let mut jobs = Self::example();
         if fragment != "jobs" {
             let key = fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
-            jobs.method = Method::of_key(key)?;
+            jobs.method = Method::from_key(key)?;
             jobs.change(JobsRequest::Set(Field::Quantum, "2".to_owned()));
             jobs.begin_practice(1, false);
         }
@@ -150,7 +150,7 @@ impl JobTable {
             JobsRequest::Type(index, column, text) => {
                 self.ensure_row(index);
                 if let Some(row) = self.rows.get_mut(index) {
-                    row[column.place()] = text;
+                    row[column.index()] = text;
                 }
             }
             JobsRequest::Paste(index, text) => {
@@ -199,7 +199,8 @@ impl JobTable {
 
     fn begin_practice(&mut self, seed: u32, has_io: bool) {
         self.rows = practice::table(seed, has_io, self.method);
-        let slots = self.job_set().0.solve(self.method).ok().flatten().as_ref().and_then(practice::Slots::of);
+        let slots =
+            self.job_set().0.solve(self.method).ok().flatten().as_ref().and_then(practice::Slots::from_solution);
         self.practice = Some(Practice { seed, has_io, slots, ..Practice::default() });
     }
 

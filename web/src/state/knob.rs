@@ -36,7 +36,7 @@ impl KnobState {
 
     /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        (Picture::of(&self.base_scenario)?.knob)(&self.base_scenario, lang)
+        (Picture::for_scenario(&self.base_scenario)?.knob)(&self.base_scenario, lang)
     }
 
     /// Returns the base scenario with the chosen value applied.
@@ -50,7 +50,7 @@ impl KnobState {
     }
 
     /// Parses a link's token. Links are untrusted and may come from another version, so the token is accepted only if it reproduces `config`.
-    /*>>from_link_token*/ pub fn of_link_token(token: &str, config: &RunConfig) -> Option<Self> {
+    pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtins().position(|(candidate, _)| candidate == key)?;
         let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
@@ -58,7 +58,7 @@ impl KnobState {
     }
 }
 
-/// A run's knob and the outcomes that it compares, computed once and shared by all components.
+/// A run's knob and the run's outcomes under different values of it, computed once and shared by all components.
 #[derive(Clone, Default)]
 pub struct KnobComparison {
     /// The run ID and language for which `knob` was computed.
@@ -66,14 +66,14 @@ pub struct KnobComparison {
     knob: Option<Rc<Knob>>,
     chosen: usize,
     /// The final frames of this run and of the baseline run before the knob changed. Each is `None` if it is not known yet, the knob is untouched, or manual inputs also affect the result.
-    /*>>final_frames*/ ends: [Option<Frame>; 2],
+    final_frames: [Option<Frame>; 2],
     /// The outcomes of this run and of the baseline run, in that order.
     pub outcomes: [Option<Rc<Outcome>>; 2],
 }
 
 impl PartialEq for KnobComparison {
     fn eq(&self, other: &Self) -> bool {
-        (self.key, self.chosen, &self.ends) == (other.key, other.chosen, &other.ends)
+        (self.key, self.chosen, &self.final_frames) == (other.key, other.chosen, &other.final_frames)
     }
 }
 
@@ -88,9 +88,9 @@ impl KnobComparison {
         let is_compared = state.is_some() && frame.session().inputs().is_empty();
         for (index, final_frame) in [&frame.final_frame, &frame.baseline].into_iter().enumerate() {
             let final_frame = final_frame.as_ref().filter(|_| is_compared);
-            if self.ends[index].as_ref() != final_frame {
-                self.ends[index] = final_frame.cloned();
-                self.outcomes[index] = final_frame.map(|final_frame| Rc::new(Outcome::of(final_frame)));
+            if self.final_frames[index].as_ref() != final_frame {
+                self.final_frames[index] = final_frame.cloned();
+                self.outcomes[index] = final_frame.map(|final_frame| Rc::new(Outcome::from_final_frame(final_frame)));
             }
         }
     }

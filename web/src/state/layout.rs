@@ -92,7 +92,7 @@ impl Layout {
     }
 
     /// Returns the pinned tab if it differs from `selected` and the window is wide enough.
-    /*>>visible_pinned_tab*/ pub fn pinned_beside(&self, selected: Tab) -> Option<Tab> {
+    pub fn visible_pinned_tab(&self, selected: Tab) -> Option<Tab> {
         self.pinned_tab.filter(|pinned| self.wide && *pinned != selected)
     }
 
@@ -119,8 +119,8 @@ mod tests {
     #[test]
     fn pinned_tab_is_hidden_when_selected_or_in_a_narrow_window() {
         let layout = Layout { pinned_tab: Some(Tab::Gantt), ..Layout::default() };
-        assert_eq!(layout.pinned_beside(Tab::Lanes), Some(Tab::Gantt));
-        assert_eq!(layout.pinned_beside(Tab::Gantt), None);
-        assert_eq!(Layout { wide: false, ..layout }.pinned_beside(Tab::Lanes), None);
+        assert_eq!(layout.visible_pinned_tab(Tab::Lanes), Some(Tab::Gantt));
+        assert_eq!(layout.visible_pinned_tab(Tab::Gantt), None);
+        assert_eq!(Layout { wide: false, ..layout }.visible_pinned_tab(Tab::Lanes), None);
     }
 }

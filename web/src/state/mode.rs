@@ -33,7 +33,7 @@ pub enum Mode<'a> {
 
 impl<'a> Mode<'a> {
     /// Returns the mode that is currently shown.
-    /*>>current*/ pub fn of(frame: &'a Frame, ui: &'a Ui) -> Self {
+    pub fn current(frame: &'a Frame, ui: &'a Ui) -> Self {
         (ui.cluster.as_ref().map(Self::Cluster))
             .or(ui.jobs.as_ref().map(Self::Jobs))
             .or(ui.race.as_ref().map(Self::Race))

@@ -20,7 +20,7 @@ pub struct Race {
 
 impl Race {
     /// Creates a race with the given lanes and no sweep results.
-    /*>>new*/ pub fn of(lane_choices: Vec<LaneChoice>) -> Self {
+    pub fn new(lane_choices: Vec<LaneChoice>) -> Self {
         Self { lane_choices, tab: RaceTab::Lanes, sweep_plan: SweepPlan::default(), sweep: SweepStatus::Idle }
     }
 }

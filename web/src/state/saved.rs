@@ -55,11 +55,13 @@ pub struct SavedRun {
     /// The furthest simulated time in any branch.
     pub length: Time,
     /// Number of manual inputs in the displayed branch.
-    /*>>action_count*/ pub deeds: usize,
+    #[serde(rename = "deeds")]
+    pub action_count: usize,
     /// Number of branches.
     pub branches: usize,
     /// Details of the tab if this is an autosave, or `None` for an explicitly saved run.
-    /*>>closed_tab*/ pub left: Option<ClosedTab>,
+    #[serde(rename = "left")]
+    pub closed_tab: Option<ClosedTab>,
 }
 
 /// Details of the browser tab that wrote an autosave.
@@ -69,7 +71,8 @@ pub struct ClosedTab {
     /// The run's address as it appeared in the tab's address bar.
     pub address: String,
     /// Whether `address` encoded the tab's complete state.
-    /*>>is_address_complete*/ pub whole: bool,
+    #[serde(rename = "whole")]
+    pub is_address_complete: bool,
     /// Whether the autosave was offered and declined.
     pub declined: bool,
 }
@@ -77,13 +80,13 @@ pub struct ClosedTab {
 impl ClosedTab {
     /// Returns whether opening `address` restores the tab's complete state.
     pub fn is_restored_by(&self, address: &str) -> bool {
-        self.whole && !address.is_empty() && self.address == address
+        self.is_address_complete && !address.is_empty() && self.address == address
     }
 }
 
 impl SavedRun {
     /// Creates the metadata for `run_link`.
-    /*>>new*/ pub fn of(run_link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
+    pub fn new(run_link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
         let link = &run_link.link;
         let branch_ends = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
@@ -94,9 +97,9 @@ impl SavedRun {
             kept_ms: now_ms,
             at: link.at,
             length: branch_ends.fold(link.at, Time::max),
-            deeds: link.inputs().len(),
+            action_count: link.inputs().len(),
             branches: link.tree.branches.len(),
-            left: None,
+            closed_tab: None,
         }
     }
 
@@ -104,7 +107,11 @@ impl SavedRun {
     pub fn parse(text: &str) -> Option<Self> {
         let entry = serde_json::from_str::<Self>(text).ok()?;
         let is_valid = (1..=ID_MAX).contains(&entry.id.len()) && entry.branches > 0;
-        is_valid.then(|| Self { name: truncate(&entry.name, NAME_MAX), title: truncate(&entry.title, TITLE_MAX), ..entry })
+        is_valid.then(|| Self {
+            name: truncate(&entry.name, NAME_MAX),
+            title: truncate(&entry.title, TITLE_MAX),
+            ..entry
+        })
     }
 
     /// Returns the JSON that is written to browser storage.
@@ -130,9 +137,9 @@ impl SavedRun {
         if self.branches > 1 {
             parts.push(lang.fill(Text::SavedBranches, &[&self.branches.to_string()]));
         }
-        parts.push(match self.deeds {
+        parts.push(match self.action_count {
             0 => lang.translate(Text::BranchNothing).to_owned(),
-            action_count => lang.count(action_count as u64, Text::SavedDeed, Text::SavedDeeds),
+            action_count => lang.count(action_count as u64, Text::SavedDeed, Text::SavedActions),
         });
         parts
     }
@@ -146,12 +153,13 @@ pub fn fresh_id(now_ms: u64, random: f64) -> String {
 /// Returns `requested`, with a number appended if a saved run already has that name.
 pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
     let requested = truncate(requested.trim(), NAME_MAX - 6);
-    let is_free = |name: &String| !existing.iter().any(|entry| entry.left.is_none() && entry.name == *name);
+    let is_free = |name: &String| !existing.iter().any(|entry| entry.closed_tab.is_none() && entry.name == *name);
     // `Run 2` is followed by `Run 3`.
-    let (stem, first) = match requested.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
-        Some((stem, number)) if number > 1 && number < 10_000 => (stem, number + 1),
-        _ => (requested.as_str(), 2),
-    };
+    let (stem, first) =
+        match requested.rsplit_once(' ').and_then(|(stem, last)| Some((stem, last.parse::<u32>().ok()?))) {
+            Some((stem, number)) if number > 1 && number < 10_000 => (stem, number + 1),
+            _ => (requested.as_str(), 2),
+        };
     let numbered = (first..).map(|number| format!("{stem} {number}")).take(RUNS_MAX + 1);
     [requested.clone()].into_iter().chain(numbered).find(is_free).unwrap_or_else(|| requested.clone())
 }
@@ -159,7 +167,7 @@ pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom scenario or race lanes.
 pub fn is_worth_keeping(run_link: &RunLink) -> bool {
     let link = &run_link.link;
-    let is_untouched = link.tree.branches.len() == 1 && link.tree == Tree::lone(Vec::new());
+    let is_untouched = link.tree.branches.len() == 1 && link.tree == Tree::single_branch(Vec::new());
     !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
 }
 
@@ -175,7 +183,7 @@ pub enum Recovery {
     /// An autosave to offer to the user.
     Offer(SavedRun),
     /// The page's URL already restores the complete state of the closed tab with this ID.
-    /*>>AlreadyRestored*/ Same(String),
+    AlreadyRestored(String),
 }
 
 /// Returns the recovery for a page opened at `address`, and the IDs of autosaves that exceed the age or count limit. `open_tabs` holds the IDs of tabs that are still open.
@@ -188,18 +196,19 @@ pub fn find_closed_tabs(
     let mut closed: Vec<(&SavedRun, &ClosedTab)> = entries
         .iter()
         .filter(|entry| !open_tabs.contains(&entry.id))
-        .filter_map(|entry| Some((entry, entry.left.as_ref()?)))
+        .filter_map(|entry| Some((entry, entry.closed_tab.as_ref()?)))
         .collect();
     closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
-    let retained_count = closed.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
+    let retained_count =
+        closed.iter().take(CLOSED_TABS_MAX).filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS).count();
     let expired = closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
     let restored = closed.iter().find(|(_, tab)| tab.is_restored_by(address));
     let offered = closed.iter().find(|(entry, tab)| {
         !tab.declined && age(entry) <= OFFER_TTL_MS && (address.is_empty() || tab.address == address)
     });
     let found = match (restored, offered) {
-        (Some((entry, _)), _) => Recovery::Same(entry.id.clone()),
+        (Some((entry, _)), _) => Recovery::AlreadyRestored(entry.id.clone()),
         (None, Some((entry, _))) => Recovery::Offer((*entry).clone()),
         (None, None) => Recovery::Nothing,
     };
@@ -219,11 +228,11 @@ mod tests {
     use switchyard_picture::library;
 
     fn entry(id: &str, name: &str, kept_ms: u64) -> SavedRun {
-        SavedRun::of(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
+        SavedRun::new(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
     }
 
-    /*>>autosave*/ fn left(id: &str, kept_ms: u64, tab: ClosedTab) -> SavedRun {
-        SavedRun { left: Some(tab), ..entry(id, "", kept_ms) }
+    fn autosave(id: &str, kept_ms: u64, tab: ClosedTab) -> SavedRun {
+        SavedRun { closed_tab: Some(tab), ..entry(id, "", kept_ms) }
     }
 
     #[test]
@@ -232,8 +241,8 @@ mod tests {
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
         session.act(Input::Crash("w1".to_owned())).unwrap();
-        let link = RunLink::of(&session);
-        let entry = SavedRun::of(&link, "1".to_owned(), "Mine", 5);
+        let link = RunLink::from_session(&session);
+        let entry = SavedRun::new(&link, "1".to_owned(), "Mine", 5);
         assert_eq!(
             entry.describe(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 thing done by hand"]
@@ -256,7 +265,7 @@ mod tests {
 
     #[test]
     fn a_name_that_is_taken_gets_a_number() {
-        let existing = [entry("1", "Run", 0), entry("2", "Run 2", 0), left("3", 0, ClosedTab::default())];
+        let existing = [entry("1", "Run", 0), entry("2", "Run 2", 0), autosave("3", 0, ClosedTab::default())];
         assert_eq!(free_name(" Run ", &existing), "Run 3");
         assert_eq!(free_name("Run 2", &existing), "Run 3");
         assert_eq!(free_name("Other", &existing), "Other");
@@ -267,9 +276,9 @@ mod tests {
     fn only_modified_or_custom_runs_are_worth_keeping() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
-        assert!(!is_worth_keeping(&RunLink::of(&session)));
+        assert!(!is_worth_keeping(&RunLink::from_session(&session)));
         session.act(Input::Crash("w1".to_owned())).unwrap();
-        assert!(is_worth_keeping(&RunLink::of(&session)));
+        assert!(is_worth_keeping(&RunLink::from_session(&session)));
         let mut custom = RunLink::to(library::builtin(0).unwrap().into());
         custom.link.scenario.seed += 1;
         assert!(is_worth_keeping(&custom));
@@ -281,40 +290,41 @@ mod tests {
         let declined = ClosedTab { declined: true, ..ClosedTab::default() };
         let entries = [
             entry("saved", "Mine", now),
-            left("older", now - 2_000, ClosedTab::default()),
-            left("newer", now - 1_000, ClosedTab::default()),
-            left("alive", now, ClosedTab::default()),
+            autosave("older", now - 2_000, ClosedTab::default()),
+            autosave("newer", now - 1_000, ClosedTab::default()),
+            autosave("alive", now, ClosedTab::default()),
         ];
         let open_tabs = BTreeSet::from(["alive".to_owned()]);
-        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &open_tabs, address, now).0 {
+        let offered = |entries: &[SavedRun], address: &str| match find_closed_tabs(entries, &open_tabs, address, now).0
+        {
             Recovery::Offer(entry) => Some(entry.id),
             _ => None,
         };
         assert_eq!(offered(&entries, "").as_deref(), Some("newer"));
         assert_eq!(offered(&entries, "v2.1.a"), None, "a link leads where it leads");
-        assert_eq!(offered(&[left("1", now, declined)], ""), None);
-        assert_eq!(offered(&[left("1", now - OFFER_TTL_MS - 1, ClosedTab::default())], ""), None);
+        assert_eq!(offered(&[autosave("1", now, declined)], ""), None);
+        assert_eq!(offered(&[autosave("1", now - OFFER_TTL_MS - 1, ClosedTab::default())], ""), None);
     }
 
     #[test]
     fn reload_offers_the_autosave_if_the_address_is_outdated() {
         let outdated = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
-        let complete = ClosedTab { whole: true, ..outdated.clone() };
-        let found =
-            |tab: ClosedTab| find_closed_tabs(&[left("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0;
+        let complete = ClosedTab { is_address_complete: true, ..outdated.clone() };
+        let found = |tab: ClosedTab| find_closed_tabs(&[autosave("1", 5, tab)], &BTreeSet::new(), "v2.1.a", 6).0;
         assert!(matches!(found(outdated), Recovery::Offer(_)));
-        assert_eq!(found(complete), Recovery::Same("1".to_owned()));
+        assert_eq!(found(complete), Recovery::AlreadyRestored("1".to_owned()));
     }
 
     #[test]
     fn old_states_and_too_many_of_them_are_dropped() {
         let now = 100 * CLOSED_TAB_TTL_MS;
-        let mut entries: Vec<_> = (0..7).map(|n| left(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
+        let mut entries: Vec<_> =
+            (0..7).map(|n| autosave(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
         entries.push(entry("saved", "Mine", 0));
         let (_, expired) = find_closed_tabs(&entries, &BTreeSet::new(), "", now);
         assert_eq!(expired, ["5", "6"]);
         let (_, expired) = find_closed_tabs(
-            &[left("1", now - CLOSED_TAB_TTL_MS - 1, ClosedTab::default())],
+            &[autosave("1", now - CLOSED_TAB_TTL_MS - 1, ClosedTab::default())],
             &BTreeSet::new(),
             "",
             now,

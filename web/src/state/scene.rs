@@ -16,7 +16,7 @@ pub struct Scene {
     pub frame: Frame,
     /// The UI state.
     pub ui: Rc<Ui>,
-    /// The scenario's adjustable parameter (knob) and the outcomes that it compares.
+    /// The scenario's adjustable parameter (knob) and the run's outcomes under different values of it.
     pub knob_comparison: super::knob::KnobComparison,
     /// The callback that sends commands to the root component.
     pub emit: Callback<Command>,
@@ -37,7 +37,7 @@ impl Scene {
 
     /// Returns the terminology of the running consensus protocol.
     pub fn vocabulary(&self) -> Vocabulary {
-        Vocabulary::of(&self.frame.view, self.ui.lang)
+        Vocabulary::from_view(&self.frame.view, self.ui.lang)
     }
 
     /// Returns a callback that ignores its event and sends `command`.

@@ -34,15 +34,15 @@ pub enum Status {
 
 impl EditorState {
     /// Returns the editor state for a coding exercise or for a run that has a script.
-    /*>>for_run*/ pub fn of(scenario: &Scenario, exercise: Option<&ActiveExercise>) -> Option<Self> {
+    pub fn for_run(scenario: &Scenario, exercise: Option<&ActiveExercise>) -> Option<Self> {
         match exercise {
-            Some(exercise) => Self::of_exercise(scenario, exercise),
-            None => scripted_role(scenario).map(|role| Self::of_role(scenario, role)),
+            Some(exercise) => Self::for_exercise(scenario, exercise),
+            None => scripted_role(scenario).map(|role| Self::for_role(scenario, role)),
         }
     }
 
     /// Returns the editor state with the draft for `role`, unless the scenario's script differs from the draft's base. Falls back to that script, and then to the role's first example.
-    /*>>for_role*/ pub fn of_role(scenario: &Scenario, role: Role) -> Self {
+    pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
         match (Draft::find(role.key(), is_applicable), script) {
@@ -58,10 +58,10 @@ impl EditorState {
     }
 
     /// Returns the editor state for a coding exercise. At its start, the student's stored source is restored.
-    /*>>for_exercise*/ fn of_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
+    fn for_exercise(scenario: &Scenario, exercise: &ActiveExercise) -> Option<Self> {
         let coding = exercise.assignment.coding()?;
         if scenario != exercise.scenario() {
-            return Some(Self::of_role(scenario, coding.role()));
+            return Some(Self::for_role(scenario, coding.role()));
         }
         // Released versions kept the bare text under the key itself.
         let stored = Draft::find(&exercise.draft_key(), |_| true)

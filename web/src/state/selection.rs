@@ -20,7 +20,7 @@ pub struct Selection {
 impl Selection {
     /// Returns whether the `data-about` value `tokens` names something that is selected.
     pub fn matches_about(&self, tokens: &str) -> bool {
-        self.words().any(|token| tokens.split(' ').any(|other| other == token))
+        self.tokens().any(|token| tokens.split(' ').any(|other| other == token))
     }
 
     /// Returns the CSS rules that highlight every element related to the selection.
@@ -28,7 +28,7 @@ impl Selection {
         const OUTLINED: [&str; 7] = [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
         const HIGHLIGHTED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
-        for token in self.words() {
+        for token in self.tokens() {
             let selector_list = |selectors: &[&str]| {
                 let matching = selectors.iter().map(|selector| format!("{selector}[data-about~=\"{token}\"]"));
                 matching.collect::<Vec<_>>().join(",")
@@ -44,18 +44,18 @@ impl Selection {
     }
 
     /// Returns the `data-about` tokens of the selection.
-    /*>>tokens*/ fn words(&self) -> impl Iterator<Item = String> {
+    fn tokens(&self) -> impl Iterator<Item = String> {
         let event = self.event.map(|event| format!("event-{}", event.0));
-        word(self.selected).into_iter().chain(event)
+        subject_token(self.selected).into_iter().chain(event)
     }
 }
 
 /// Returns the `data-about` token for `subject`, or `None` for the whole system.
 pub fn about_attribute(subject: Selected) -> Option<String> {
-    word(subject)
+    subject_token(subject)
 }
 
-/*>>subject_token*/ fn word(subject: Selected) -> Option<String> {
+fn subject_token(subject: Selected) -> Option<String> {
     Some(match subject {
         Selected::System => return None,
         Selected::Gateway => "gateway".to_owned(),
@@ -105,7 +105,7 @@ pub fn about_event(event: &Event) -> String {
         site.filter(|site| Some(*site) != node),
     ];
     let mut tokens = vec![format!("event-{}", event.seq.0)];
-    tokens.extend(subjects.into_iter().flatten().filter_map(word));
+    tokens.extend(subjects.into_iter().flatten().filter_map(subject_token));
     tokens.join(" ")
 }
 
@@ -117,7 +117,7 @@ pub fn about_entry(entry: &EntryView) -> String {
         entry.service.map(Selected::Service),
         entry.node.map(Selected::Worker),
     ];
-    subjects.into_iter().flatten().filter_map(word).collect::<Vec<_>>().join(" ")
+    subjects.into_iter().flatten().filter_map(subject_token).collect::<Vec<_>>().join(" ")
 }
 
 /// An item that the inspector can show.

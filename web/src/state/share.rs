@@ -22,7 +22,7 @@ pub fn fragment_of(player: &Player, ui: &Ui) -> String {
 
 /// Returns the link data for the session and UI state.
 pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
-    let mut run_link = RunLink::of(session);
+    let mut run_link = RunLink::from_session(session);
     let link = &mut run_link.link;
     if let Some(race) = &ui.race {
         link.lanes = race.lane_choices.iter().map(|choice| choice.policies.clone()).collect();
@@ -37,7 +37,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
-        ("build", ui.builder.as_ref().map(BuilderState::link_word)),
+        ("build", ui.builder.as_ref().map(BuilderState::link_token)),
         ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
         ("practice", ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
     ];
@@ -50,7 +50,7 @@ pub struct LoadedLink {
     /// The run, paused at the link's time.
     pub player: Player,
     /// The point at which the replay diverged from the shared run, if it did, and the engine version that made the link.
-    /*>>divergence*/ pub departure: Option<(Departure, String)>,
+    pub divergence: Option<(Departure, String)>,
     /// The UI state stored in the link, with defaults for everything else.
     pub ui: Ui,
 }
@@ -58,15 +58,18 @@ pub struct LoadedLink {
 impl LoadedLink {
     /// Returns a warning banner if the replay diverged from the shared run.
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
-        self.departure.as_ref().map(|divergence| departure_banner(lang, divergence))
+        self.divergence.as_ref().map(|divergence| divergence_banner(lang, divergence))
     }
 }
 
 /// Returns the banner for a replay that diverged from the shared run.
-/*>>divergence_banner*/ pub fn departure_banner(lang: Lang, (divergence, engine): &(Departure, String)) -> Banner {
+pub fn divergence_banner(lang: Lang, (divergence, engine): &(Departure, String)) -> Banner {
     let matching_events = divergence.equal.to_string();
     let until = divergence.until.map_or_else(|| format!("#{matching_events}"), |until| until.to_string());
-    Banner::error(lang.translate(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &matching_events, engine]))
+    Banner::error(
+        lang.translate(Text::LinkOther).to_owned(),
+        lang.fill(Text::LinkParts, &[&until, &matching_events, engine]),
+    )
 }
 
 /// Restores the run that `fragment` encodes.
@@ -75,7 +78,7 @@ impl LoadedLink {
 /// Returns an error message if the link cannot be decoded or opened.
 pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     let OpenedLink { player, divergence, view_request } = read(fragment)?;
-    Ok(LoadedLink { ui: ui_for(view_request, &player), player, departure: divergence })
+    Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence })
 }
 
 /// Returns the UI state requested by a link or an embedded figure's URL, with defaults for everything else.
@@ -89,12 +92,12 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
         prefers_picture: param("stage").filter(|_| request.embed.is_none()).map(|value| value == "subject"),
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
         presentation: param("present").map(|value| Presentation { dark: value == "dark", blank: false }),
-        jobs: param("jobs").and_then(|rules| JobTable::of_config(session.config(), rules, param("practice"))),
-        knob: param("knob").and_then(|value| KnobState::of_link_token(value, session.config())),
+        jobs: param("jobs").and_then(|rules| JobTable::from_config(session.config(), rules, param("practice"))),
+        knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.config())),
         builder: param("build")
             .filter(|_| request.embed.is_none())
-            .map(|value| BuilderState::of_link_word(value, &session, player.run_id())),
-        race: request.lanes.map(Race::of),
+            .map(|value| BuilderState::from_link_token(value, &session, player.run_id())),
+        race: request.lanes.map(Race::new),
         ..Ui::default()
     };
     if let Some(embed) = request.embed {
@@ -133,7 +136,7 @@ mod tests {
             ..Ui::default()
         };
         let loaded = open_fragment(&fragment_of(&player, &ui)).unwrap();
-        assert!(loaded.departure.is_none());
+        assert!(loaded.divergence.is_none());
         assert_eq!(&loaded.ui, &ui);
         assert_eq!(loaded.player.view(), player.view());
     }
@@ -147,7 +150,8 @@ mod tests {
         jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(7, true)));
         let mut player = Player::new(jobs.config()).unwrap();
         player.seek(Time::NEVER);
-        let loaded_ui = open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
+        let loaded_ui =
+            open_fragment(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().ui;
         assert_eq!(loaded_ui.jobs, Some(JobTable { rows_before_practice: None, ..jobs }));
     }
 
@@ -187,13 +191,13 @@ mod tests {
     #[test]
     fn a_link_opens_the_same_race() {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
-        let original = LaneChoice::of(player.session().borrow().scenario());
+        let original = LaneChoice::from_scenario(player.session().borrow().scenario());
         let mut other = original.clone();
         other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
-        let race = Race::of(vec![original, other]);
+        let race = Race::new(vec![original, other]);
         let race_fragment = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
         assert_eq!(open_fragment(&race_fragment(&race)).unwrap().ui.race, Some(race));
-        let single_lane = Race::of(vec![LaneChoice::of(player.session().borrow().scenario())]);
+        let single_lane = Race::new(vec![LaneChoice::from_scenario(player.session().borrow().scenario())]);
         let refused = open_fragment(&race_fragment(&single_lane)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
     }
@@ -204,7 +208,7 @@ mod tests {
         let mut choices = LaneChoice::declared_in(&scenario);
         choices.remove(1);
         let player = Player::new(scenario).unwrap();
-        let race = Some(Race::of(choices));
+        let race = Some(Race::new(choices));
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();

@@ -12,7 +12,7 @@ use yew::Callback;
 pub struct Tiles {
     /// The layouts of the main stage and of the compared branch's stage, in that order.
     layouts: [Rc<RefCell<TileLayout>>; 2],
-    /*>>on_change*/ moved: Callback<()>,
+    on_change: Callback<()>,
 }
 
 #[derive(Default, PartialEq)]
@@ -33,7 +33,7 @@ impl PartialEq for Tiles {
 impl Tiles {
     /// Creates an empty layout. `on_change` is called whenever the tile positions change.
     pub fn new(on_change: Callback<()>) -> Self {
-        Self { layouts: Default::default(), moved: on_change }
+        Self { layouts: Default::default(), on_change }
     }
 
     /// Records the centre of each worker's tile, the viewport size and the scroll offset.
@@ -55,7 +55,7 @@ impl Tiles {
         let current = &self.layouts[usize::from(side == StageSide::Compared)];
         if *current.borrow() != layout {
             *current.borrow_mut() = layout;
-            self.moved.emit(());
+            self.on_change.emit(());
         }
     }
 
@@ -63,7 +63,9 @@ impl Tiles {
     pub fn centre(&self, side: StageSide, id: NodeId, bounds: Rect) -> Option<Point> {
         let layout = self.layouts[usize::from(side == StageSide::Compared)].borrow();
         let [x, y] = layout.centres.get(id.index()).copied()??;
-        let clamp = |centre: f32, scrolled: i32, viewport_size: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, viewport_size);
+        let clamp = |centre: f32, scrolled: i32, viewport_size: f64| {
+            (f64::from(centre) - f64::from(scrolled)).clamp(0.0, viewport_size)
+        };
         Some(Point {
             x: bounds.x + clamp(x, layout.scroll.0, layout.viewport.0),
             y: bounds.y + clamp(y, layout.scroll.1, layout.viewport.1),
@@ -97,7 +99,9 @@ mod tests {
         let set_layout = |x, scroll_y| {
             tiles.set_layout(StageSide::Shown, [(NodeId(0), [x, 1.0])].into_iter(), (200.0, 100.0), (0, scroll_y))
         };
-        [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)].into_iter().for_each(|(x, scroll_y)| set_layout(x, scroll_y));
+        [(1.0, 0), (1.0, 0), (1.0, 8), (2.0, 8), (2.0, 8)]
+            .into_iter()
+            .for_each(|(x, scroll_y)| set_layout(x, scroll_y));
         assert_eq!(*notifications.borrow(), 3);
     }
 }

@@ -192,18 +192,18 @@ impl Ui {
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which is about user actions seconds apart and has no final result to seek to.
     pub fn has_growing_timeline(&self) -> bool {
-        self.is_opening() && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
+        self.is_intro_scenario() && self.embed.is_none() && !self.shows_details() && self.presentation.is_none()
     }
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would spoil the question posed by a figure, exercise or lecture.
     pub fn looks_ahead(&self) -> bool {
         let may_pose_question = self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
-        !(may_pose_question || is_hidden || self.editor.is_some() || self.is_opening())
+        !(may_pose_question || is_hidden || self.editor.is_some() || self.is_intro_scenario())
     }
 
     /// Returns whether the introductory scenario is shown, outside the builder.
-    /*>>is_intro_scenario*/ fn is_opening(&self) -> bool {
+    fn is_intro_scenario(&self) -> bool {
         self.builtin_index == Some(0) && self.builder.is_none()
     }
 

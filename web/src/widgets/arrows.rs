@@ -19,7 +19,7 @@ pub enum FocusMove {
 
 impl FocusMove {
     /// Returns the movement for a key name, or `None` if it is not a navigation key.
-    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
+    pub fn from_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Left,
             "ArrowRight" => Self::Right,

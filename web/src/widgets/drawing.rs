@@ -65,10 +65,10 @@ impl Component for Drawing {
         let Some((node, document)) = self.node.cast::<Element>().zip(browser::document()) else { return };
         if is_first {
             let link = cx.link().clone();
-            self.observer = browser::ResizeWatcher::of(&node, move || link.send_message(()));
+            self.observer = browser::ResizeWatcher::new(&node, move || link.send_message(()));
         }
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
-            let mut builder = SvgBuilder::painting(Colour::variable);
+            let mut builder = SvgBuilder::with_palette(Colour::variable);
             (cx.props().draw)(&mut builder, self.area);
             self.content = mirror(&document, &svg, std::mem::take(&mut self.content), builder.take());
         }

@@ -40,8 +40,9 @@ pub(crate) fn checkbox(
     checked: bool,
     on_toggle: Callback<bool>,
 ) -> Html {
-    let onchange =
-        filter_callback(&on_toggle, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
+    let onchange = filter_callback(&on_toggle, |event: Event| {
+        event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked())
+    });
     html! {
         <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.translate(label) }</label>
     }

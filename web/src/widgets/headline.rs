@@ -57,7 +57,7 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
 
 /// Returns the label and command for starting a policy race, which is offered when there is no node to crash.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
-    let command = ActionContext::of(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
+    let command = ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
     Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
 }
 
@@ -66,7 +66,7 @@ pub fn summary(scene: &Scene) -> String {
     if has_policy_by_hand(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
     }
-    if let Some(headline) = key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
+    if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
         return headline.to_owned();
     }
     let text = whole_summary(scene);
@@ -94,10 +94,10 @@ pub fn description(scene: &Scene) -> String {
 /// Returns the scenario's full summary, translated if the scenario is built in.
 pub fn whole_summary(scene: &Scene) -> String {
     let untranslated = || scene.frame.session().scenario().summary.clone();
-    key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(untranslated, str::to_owned)
+    builtin_key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(untranslated, str::to_owned)
 }
 
-/*>>builtin_key*/ fn key(scene: &Scene) -> Option<&'static str> {
+fn builtin_key(scene: &Scene) -> Option<&'static str> {
     Some(library::builtins().nth(scene.ui.builtin_index?)?.0)
 }
 

@@ -45,7 +45,9 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.knob_comparison.outcomes;
     let mut tried = scene.ui.knob.as_ref().map(|state| state.tried.clone()).unwrap_or_default();
-    tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, outcome)| Some((index, outcome.clone()?))));
+    tried.extend(
+        [chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
+    );
     // Each segment shows the headline's metric, or else a metric that differs for some tried value.
     let first_difference = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
     let metric = tried.get(&chosen).into_iter().chain(tried.values()).find_map(first_difference);

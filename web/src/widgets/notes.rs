@@ -11,17 +11,17 @@ pub fn bar(scene: &Scene) -> Html {
     let is_shown = !scene.frame.notes.is_empty()
         && scene.ui.embed.is_none()
         && matches!(
-            Mode::of(&scene.frame, &scene.ui),
+            Mode::current(&scene.frame, &scene.ui),
             Mode::Run | Mode::Script(_) | Mode::Builder(_) | Mode::Protocols
         );
     if is_shown {
-        folded(scene)
+        collapsible_bar(scene)
     } else {
         html! {}
     }
 }
 
-/*>>collapsible_bar*/ fn folded(scene: &Scene) -> Html {
+fn collapsible_bar(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
     // A note without a path is a warning about the whole scenario. The text before its colon names the problem.
     let (title, paths) = match scene.frame.notes.iter().find(|note| note.path.is_empty()) {

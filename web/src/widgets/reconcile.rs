@@ -5,7 +5,7 @@
 use switchyard_diagram::svg::Element;
 use web_sys::{Document, Element as Dom};
 
-/*>>SVG_NAMESPACE*/ const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
+const SVG_NAMESPACE: Option<&str> = Some("http://www.w3.org/2000/svg");
 
 /// A DOM element and the content last written to it.
 pub struct Mirrored {
@@ -35,7 +35,7 @@ pub fn mirror(document: &Document, parent: &Dom, old: Vec<Mirrored>, new: Vec<El
         // A reused element that already follows the previous ones need not be moved in the DOM.
         let in_order = found.filter(|index| reused.is_some() && *index >= next_in_order);
         let create = || {
-            let dom = document.create_element_ns(SVG, element.name).ok()?;
+            let dom = document.create_element_ns(SVG_NAMESPACE, element.name).ok()?;
             Some(Mirrored { drawn: Element::default(), dom, children: Vec::new() })
         };
         let Some(Mirrored { drawn, dom, children }) = reused.or_else(create) else { continue };

@@ -29,7 +29,7 @@ pub fn halt_notice(scene: &Scene) -> Html {
 }
 
 fn notice(scene: &Scene, role: Role) -> Html {
-    let is_edited = matches!(Mode::of(&scene.frame, &scene.ui), Mode::Script(editor) if editor.role == role);
+    let is_edited = matches!(Mode::current(&scene.frame, &scene.ui), Mode::Script(editor) if editor.role == role);
     if is_edited && scene.ui.presentation.is_none() {
         return html! {};
     }

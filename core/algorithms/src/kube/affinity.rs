@@ -9,7 +9,7 @@ use super::node::Node;
 use super::pod::{PodTemplate, Weighted, check_weight};
 
 /// The only node field that a term can select on.
-/*>>NAME_FIELD*/ const NAME: &str = "metadata.name";
+const NAME_FIELD: &str = "metadata.name";
 
 /// A node selector term: requirements on a node's labels and fields. An empty term matches no node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ pub struct NodeTerm {
 impl NodeTerm {
     /// Returns whether `node` matches this term.
     pub fn matches(&self, node: &Node) -> bool {
-        let fields = || Labels::from([(NAME.to_owned(), node.name.clone())]);
+        let fields = || Labels::from([(NAME_FIELD.to_owned(), node.name.clone())]);
         (!self.labels.is_empty() || !self.fields.is_empty())
             && self.labels.matches(&node.labels)
             && (self.fields.is_empty() || self.fields.matches(&fields()))

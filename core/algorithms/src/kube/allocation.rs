@@ -79,7 +79,7 @@ impl BrokenLinear {
 
 /// A resource that contributes to a node's score for one pod.
 #[derive(Clone, Copy, Debug)]
-/*>>ScoredResource*/ struct Part {
+struct ScoredResource {
     resource: ResourceId,
     weight: i64,
     /// The amount that the pod would add to the node's requests.
@@ -88,17 +88,17 @@ impl BrokenLinear {
 
 /// All resources that contribute to a node's score for one pod.
 #[derive(Clone, Debug)]
-/*>>ScoredResources*/ struct Parts {
-    all: Vec<Part>,
+struct ScoredResources {
+    all: Vec<ScoredResource>,
     /// The entries for CPU and memory, in that order, if there are no others. This is the common case.
-    /*>>cpu_and_memory*/ main: Option<[Part; 2]>,
+    cpu_and_memory: Option<[ScoredResource; 2]>,
 }
 
-impl Parts {
-    fn new(all: Vec<Part>) -> Self {
+impl ScoredResources {
+    fn new(all: Vec<ScoredResource>) -> Self {
         let find = |resource| all.iter().find(|scored| scored.resource == resource).copied();
         let cpu_and_memory = find(CPU).zip(find(MEMORY)).filter(|_| all.len() == 2);
-        Self { main: cpu_and_memory.map(|(cpu, memory)| [cpu, memory]), all }
+        Self { cpu_and_memory: cpu_and_memory.map(|(cpu, memory)| [cpu, memory]), all }
     }
 
     /// Calls `visit` with each resource and its usage on `node`.
@@ -108,9 +108,9 @@ impl Parts {
         cluster: &Cluster,
         node: NodeId,
         capacity: &NodeCapacity,
-        mut visit: impl FnMut(&Part, &ResourceUsage),
+        mut visit: impl FnMut(&ScoredResource, &ResourceUsage),
     ) {
-        match &self.main {
+        match &self.cpu_and_memory {
             Some([cpu, memory]) => {
                 visit(cpu, &capacity.cpu);
                 visit(memory, &capacity.memory);
@@ -124,7 +124,7 @@ impl Parts {
 #[derive(Clone, Debug)]
 pub(super) struct FitScorer<'a> {
     strategy: &'a Strategy,
-    /*>>resources*/ parts: Parts,
+    resources: ScoredResources,
 }
 
 impl<'a> FitScorer<'a> {
@@ -140,9 +140,9 @@ impl<'a> FitScorer<'a> {
                 CPU | MEMORY => template.demand.nonzero_requested[resource],
                 other => template.demand.other_request(other),
             };
-            Some(Part { resource, weight: *weight, requested })
+            Some(ScoredResource { resource, weight: *weight, requested })
         };
-        Self { strategy, parts: Parts::new(resources.iter().filter_map(to_scored).collect()) }
+        Self { strategy, resources: ScoredResources::new(resources.iter().filter_map(to_scored).collect()) }
     }
 
     /// Returns the node's score from 0 to 100, or 0 if no resource contributes.
@@ -162,7 +162,7 @@ impl<'a> FitScorer<'a> {
     fn mean(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
-        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+        self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if usage.allocatable != 0 {
                 sum += scored.weight * score(usage.allocatable, usage.nonzero_requested + scored.requested);
                 weights += scored.weight;
@@ -181,7 +181,7 @@ impl<'a> FitScorer<'a> {
     fn ratio(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, shape: &BrokenLinear) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
-        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+        self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if usage.allocatable != 0 {
                 let score = shape.at(percentage(usage.allocatable, usage.nonzero_requested + scored.requested));
                 if score > 0 {
@@ -208,7 +208,7 @@ fn percent(amount: i64, total: i64) -> i64 {
 /// The score of `NodeResourcesBalancedAllocation` for one pod.
 #[derive(Clone, Debug)]
 pub(super) struct BalanceScorer {
-    /*>>resources*/ parts: Parts,
+    resources: ScoredResources,
 }
 
 impl BalanceScorer {
@@ -220,10 +220,13 @@ impl BalanceScorer {
                 CPU | MEMORY => template.demand.requested[resource],
                 other => template.demand.other_request(other),
             };
-            Some(Part { resource, weight: 1, requested })
+            Some(ScoredResource { resource, weight: 1, requested })
         };
-        let scored_resources: Vec<Part> = resources.iter().filter_map(to_scored).collect();
-        scored_resources.iter().any(|scored| scored.requested > 0).then(|| Self { parts: Parts::new(scored_resources) })
+        let scored_resources: Vec<ScoredResource> = resources.iter().filter_map(to_scored).collect();
+        scored_resources
+            .iter()
+            .any(|scored| scored.requested > 0)
+            .then(|| Self { resources: ScoredResources::new(scored_resources) })
     }
 
     /// Returns 100 minus the standard deviation, in percent, of the requested fractions of the resources with the pod added.
@@ -232,7 +235,7 @@ impl BalanceScorer {
         let mut count = 0_u32;
         let mut first = 0.0;
         let mut last = 0.0;
-        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+        self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if let Some(fraction) = fraction(scored, usage) {
                 first = last;
                 last = fraction;
@@ -251,9 +254,9 @@ impl BalanceScorer {
     fn deviation(&self, cluster: &Cluster, node: NodeId, capacity: &NodeCapacity, count: f64) -> f64 {
         let mut sum = 0.0;
         let mut squares = 0.0;
-        self.parts.for_each(cluster, node, capacity, |scored, usage| sum += fraction(scored, usage).unwrap_or(0.0));
+        self.resources.for_each(cluster, node, capacity, |scored, usage| sum += fraction(scored, usage).unwrap_or(0.0));
         let mean = sum / count;
-        self.parts.for_each(cluster, node, capacity, |scored, usage| {
+        self.resources.for_each(cluster, node, capacity, |scored, usage| {
             squares += fraction(scored, usage).map_or(0.0, |fraction| (fraction - mean) * (fraction - mean));
         });
         (squares / count).sqrt()
@@ -262,7 +265,7 @@ impl BalanceScorer {
 
 /// Returns the requested fraction of a resource with the pod added, capped at 1, or `None` if the node lacks the resource.
 #[inline]
-fn fraction(scored: &Part, usage: &ResourceUsage) -> Option<f64> {
+fn fraction(scored: &ScoredResource, usage: &ResourceUsage) -> Option<f64> {
     let total_requested = (usage.requested + scored.requested) as f64;
     (usage.allocatable != 0).then(|| (total_requested / usage.allocatable as f64).min(1.0))
 }
@@ -275,19 +278,28 @@ pub(super) struct FastScores {
     /// The pod's requests with defaults for containers that specify none, indexed by `CPU` and `MEMORY`.
     nonzero_requested: [i64; 2],
     /// Weight of the `NodeResourcesFit` plugin.
-fit_weight: i64,
-/// Weight of the `NodeResourcesBalancedAllocation` plugin.
-balance_weight: i64,
+    fit_weight: i64,
+    /// Weight of the `NodeResourcesBalancedAllocation` plugin.
+    balance_weight: i64,
 }
 
 impl FastScores {
     /// Creates the fast path from two scorers and their weights, or returns `None` if it does not support their configuration.
-    pub(super) fn new((fit_weight, fit): (i64, &FitScorer), (balance_weight, balance): (i64, &BalanceScorer)) -> Option<Self> {
-let fit_resources = fit.parts.main.as_ref()?;
-let balance_resources = balance.parts.main.as_ref()?;
-let is_supported = *fit.strategy == Strategy::LeastAllocated && fit_resources[CPU].weight == fit_resources[MEMORY].weight;
-let requests = |[cpu, memory]: &[Part; 2]| [cpu.requested, memory.requested];
-is_supported.then(|| Self { requested: requests(balance_resources), nonzero_requested: requests(fit_resources), fit_weight, balance_weight })
+    pub(super) fn new(
+        (fit_weight, fit): (i64, &FitScorer),
+        (balance_weight, balance): (i64, &BalanceScorer),
+    ) -> Option<Self> {
+        let fit_resources = fit.resources.cpu_and_memory.as_ref()?;
+        let balance_resources = balance.resources.cpu_and_memory.as_ref()?;
+        let is_supported =
+            *fit.strategy == Strategy::LeastAllocated && fit_resources[CPU].weight == fit_resources[MEMORY].weight;
+        let requests = |[cpu, memory]: &[ScoredResource; 2]| [cpu.requested, memory.requested];
+        is_supported.then(|| Self {
+            requested: requests(balance_resources),
+            nonzero_requested: requests(fit_resources),
+            fit_weight,
+            balance_weight,
+        })
     }
 
     /// Returns the weighted sum of the fit and balance scores, or `None` if the node has no CPU or no memory.
@@ -298,13 +310,20 @@ is_supported.then(|| Self { requested: requests(balance_resources), nonzero_requ
         }
         let least_allocated = |usage: &ResourceUsage, request| {
             let total_requested = usage.nonzero_requested + request;
-            if total_requested > usage.allocatable { 0 } else { percent(usage.allocatable - total_requested, usage.allocatable) }
+            if total_requested > usage.allocatable {
+                0
+            } else {
+                percent(usage.allocatable - total_requested, usage.allocatable)
+            }
         };
         let fraction =
             |usage: &ResourceUsage, request| ((usage.requested + request) as f64 / usage.allocatable as f64).min(1.0);
         let deviation =
-            ((fraction(&capacity.cpu, self.requested[CPU]) - fraction(&capacity.memory, self.requested[MEMORY])) / 2.0).abs();
-        let fit = (least_allocated(&capacity.cpu, self.nonzero_requested[CPU]) + least_allocated(&capacity.memory, self.nonzero_requested[MEMORY])) / 2;
+            ((fraction(&capacity.cpu, self.requested[CPU]) - fraction(&capacity.memory, self.requested[MEMORY])) / 2.0)
+                .abs();
+        let fit = (least_allocated(&capacity.cpu, self.nonzero_requested[CPU])
+            + least_allocated(&capacity.memory, self.nonzero_requested[MEMORY]))
+            / 2;
         Some(self.fit_weight * fit + self.balance_weight * score_of(deviation))
     }
 }

@@ -15,7 +15,7 @@ pub(super) struct Attempt<'a> {
     cluster: &'a Cluster,
     template: &'a Template,
     spread: Option<SpreadFilter<'a>>,
-    /*>>pod_affinity*/ pods: Option<PodFilter<'a>>,
+    pod_affinity: Option<PodFilter<'a>>,
 }
 
 impl<'a> Attempt<'a> {
@@ -23,7 +23,7 @@ impl<'a> Attempt<'a> {
         let template = cluster.template(template);
         let spread = SpreadFilter::new(cluster, template);
         let pod_affinity = PodFilter::new(cluster, template);
-        Self { cluster, template, spread, pods: pod_affinity }
+        Self { cluster, template, spread, pod_affinity }
     }
 
     /// Returns whether `node` passes all filters.
@@ -43,12 +43,12 @@ impl<'a> Attempt<'a> {
     #[inline]
     pub(super) fn passes_pod_filters(&self, node: NodeId) -> bool {
         self.spread.as_ref().is_none_or(|spread| spread.admits(node))
-            && self.pods.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node))
+            && self.pod_affinity.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node))
     }
 
     /// Returns whether only a node's free resources and `NodeStatus` can rule it out for this pod.
     pub(super) fn needs_only_capacity(&self) -> bool {
-        self.spread.is_none() && self.pods.is_none() && !self.template.selects_nodes
+        self.spread.is_none() && self.pod_affinity.is_none() && !self.template.selects_nodes
     }
 
     /// Calls `visit` with each feasible node, from index `start` on, until the profile's sampling has found enough. Returns the number of nodes examined.
@@ -61,7 +61,9 @@ impl<'a> Attempt<'a> {
     ) -> usize {
         let id_count = self.cluster.node_id_count();
         let node_count = self.cluster.node_count();
-        let wanted_count = Some(profile.sampling.enough(node_count)).filter(|wanted_count| *wanted_count < node_count).unwrap_or(usize::MAX);
+        let wanted_count = Some(profile.sampling.enough(node_count))
+            .filter(|wanted_count| *wanted_count < node_count)
+            .unwrap_or(usize::MAX);
         let mut feasible_count = 0;
         let mut examined = 0;
         for range in [start..id_count, 0..start] {
@@ -98,7 +100,10 @@ impl<'a> Attempt<'a> {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
         reject(Filter::PodTopologySpread, self.spread.as_ref().and_then(|spread| spread.rejection(node)));
-        reject(Filter::InterPodAffinity, self.pods.as_ref().and_then(|pod_affinity| pod_affinity.rejection(node)));
+        reject(
+            Filter::InterPodAffinity,
+            self.pod_affinity.as_ref().and_then(|pod_affinity| pod_affinity.rejection(node)),
+        );
         rejections
     }
 
@@ -109,8 +114,8 @@ impl<'a> Attempt<'a> {
         let template = self.template;
         let can_group = !template.selects_nodes
             && fit::fits(&template.demand, cluster.capacity_of(node), |resource| cluster.usage(resource, node))
-            && self.pods.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node));
-        can_group.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_broken(node))))
+            && self.pod_affinity.as_ref().is_none_or(|pod_affinity| pod_affinity.admits(node));
+        can_group.then(|| (taint_class, self.spread.as_ref().and_then(|spread| spread.first_violation(node))))
     }
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other pods.
@@ -118,7 +123,7 @@ impl<'a> Attempt<'a> {
         if let Some(spread) = &mut self.spread {
             spread.update(self.cluster, bound, sign);
         }
-        if let Some(pod_affinity) = &mut self.pods {
+        if let Some(pod_affinity) = &mut self.pod_affinity {
             pod_affinity.update(bound, sign);
         }
     }
@@ -149,7 +154,7 @@ enum RawScores {
     /// One raw score that all nodes share.
     Same(i64),
     /// A separate raw score for each node, written to the caller's buffer.
-    /*>>PerNode*/ Each,
+    PerNode,
 }
 
 /// The scores for one pod.
@@ -162,19 +167,19 @@ pub(super) struct Scorer<'a> {
 impl Scorer<'_> {
     /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. A score that a plugin gives all nodes alike is added to the return value instead. `column` is a scratch buffer for one plugin's scores.
     pub(super) fn add_relative_scores(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
-        let mut shared_score = 0;
+        let mut score_of_every_node = 0;
         for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local()) {
             column.clear();
             match self.raw_scores(*plugin, nodes, column) {
                 RawScores::Skipped => {}
-                RawScores::Same(raw) => shared_score += weight * normalized(*plugin, raw, raw),
-                RawScores::Each => {
+                RawScores::Same(raw) => score_of_every_node += weight * normalized(*plugin, raw, raw),
+                RawScores::PerNode => {
                     normalize(*plugin, column);
                     totals.iter_mut().zip(&*column).for_each(|(total, score)| *total += weight * score);
                 }
             }
         }
-        shared_score
+        score_of_every_node
     }
 
     /// Returns whether a plugin that is not node-local could score some feasible nodes differently from others.
@@ -201,7 +206,7 @@ impl Scorer<'_> {
         match self.raw_scores(plugin, nodes, &mut column) {
             RawScores::Skipped => return None,
             RawScores::Same(raw) => column.resize(nodes.len(), raw),
-            RawScores::Each => {}
+            RawScores::PerNode => {}
         }
         let raw = column.clone();
         normalize(plugin, &mut column);
@@ -216,7 +221,7 @@ impl Scorer<'_> {
         let cluster = self.cluster;
         let template = self.template;
         let pod = &*template.pod;
-        let to_outcome = |has_scores| if has_scores { RawScores::Each } else { RawScores::Skipped };
+        let to_outcome = |has_scores| if has_scores { RawScores::PerNode } else { RawScores::Skipped };
         match plugin {
             Plugin::TaintToleration if !cluster.has_soft_taints() => return RawScores::Same(0),
             Plugin::TaintToleration => {
@@ -243,7 +248,7 @@ impl Scorer<'_> {
                 column.extend(nodes.iter().map(|node| images.score(*node)));
             }
         }
-        RawScores::Each
+        RawScores::PerNode
     }
 
     pub(super) fn prefers_nodes(&self) -> bool {

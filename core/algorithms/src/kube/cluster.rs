@@ -87,7 +87,7 @@ pub struct Cluster {
     /// The bound pods of each template.
     pods_by_template: Vec<BTreeSet<PodId>>,
     pods: Vec<Option<Bound>>,
-    /*>>free_pod_ids*/ free: Vec<PodId>,
+    free_pod_ids: Vec<PodId>,
     namespaces: BTreeMap<String, Labels>,
     /// The nodes that have each image, sorted by ID, with the image's size on each.
     images: BTreeMap<String, Vec<(NodeId, i64)>>,
@@ -112,7 +112,7 @@ impl Default for Cluster {
             taint_classes: Arc::default(),
             pods_by_template: Vec::new(),
             pods: Vec::new(),
-            free: Vec::new(),
+            free_pod_ids: Vec::new(),
             namespaces: BTreeMap::new(),
             images: BTreeMap::new(),
             soft_tainted_count: 0,
@@ -238,7 +238,7 @@ impl Cluster {
         self.statuses[index] = NodeStatus::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
-            self.statuses[index] = NodeStatus::of(&node);
+            self.statuses[index] = NodeStatus::from_node(&node);
             self.by_name.insert(node.name.clone(), id);
             self.soft_tainted_count += u32::from(has_soft_taint(&node));
             for (image, size) in &node.images {
@@ -292,7 +292,7 @@ impl Cluster {
             return Err(Invalid::new("requests", "all pods of the node together request too much"));
         }
         self.add_usage(bound.node, &template.demand, 1);
-        let pod = self.free.pop().unwrap_or_else(|| {
+        let pod = self.free_pod_ids.pop().unwrap_or_else(|| {
             self.pods.push(None);
             PodId(self.pods.len() as u32 - 1)
         });
@@ -310,7 +310,7 @@ impl Cluster {
         self.pods_by_template[bound.template.0 as usize].remove(&pod);
         let node_pods = &mut self.pods_by_node[bound.node.index()];
         node_pods.retain(|other| *other != pod);
-        self.free.push(pod);
+        self.free_pod_ids.push(pod);
         Some(bound)
     }
 
@@ -334,7 +334,8 @@ impl Cluster {
         let cpu_and_memory_in_range = pairs
             .iter()
             .all(|(usage, id)| usage.nonzero_requested.checked_add(demand.nonzero_requested[*id]).is_some());
-        let is_in_range = |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
+        let is_in_range =
+            |(id, amount): &(ResourceId, i64)| self.usage(*id, node).requested.checked_add(*amount).is_some();
         cpu_and_memory_in_range && demand.other_requests.iter().all(is_in_range) && capacity.pods < u32::MAX
     }
 

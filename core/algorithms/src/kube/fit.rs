@@ -8,7 +8,11 @@ use super::funnel::Reason;
 
 /// Returns whether `demand` fits on a node with `capacity`. `usage_of` returns the node's usage of any other resource.
 #[inline]
-pub(super) fn fits<'a>(demand: &Demand, capacity: &NodeCapacity, usage_of: impl Fn(ResourceId) -> &'a ResourceUsage) -> bool {
+pub(super) fn fits<'a>(
+    demand: &Demand,
+    capacity: &NodeCapacity,
+    usage_of: impl Fn(ResourceId) -> &'a ResourceUsage,
+) -> bool {
     let lacks = |requested: i64, usage: &ResourceUsage| requested > 0 && requested > usage.free();
     capacity.pods < capacity.pods_max
         && !lacks(demand.requested[CPU], &capacity.cpu)

@@ -36,9 +36,9 @@ pub(super) struct PastDecision {
 #[derive(Clone, Debug)]
 pub(super) struct History {
     /// Maximum number of decisions to retain.
-    /*>>max_decisions*/ max: usize,
+    max_decisions: usize,
     /// Total number of changes so far, including those no longer in `changes`.
-    /*>>change_count*/ count: u64,
+    change_count: u64,
     changes: VecDeque<Change>,
     decisions: VecDeque<PastDecision>,
 }
@@ -46,25 +46,25 @@ pub(super) struct History {
 impl History {
     /// Creates a history that retains at most `max_decisions` decisions.
     pub(super) fn new(max_decisions: usize) -> Self {
-        Self { max: max_decisions, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
+        Self { max_decisions, change_count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
     }
 
     pub(super) fn record_change(&mut self, change: Change) {
-        self.count += 1;
+        self.change_count += 1;
         // Changes before the first remembered decision are never undone.
         if !self.decisions.is_empty() {
-            push(&mut self.changes, change, self.max.saturating_mul(CHANGES_MAX));
+            push(&mut self.changes, change, self.max_decisions.saturating_mul(CHANGES_MAX));
         }
     }
 
     pub(super) fn record_decision(&mut self, template: TemplateId, decision: Decision, start: usize) {
-        let past = PastDecision { changes: self.count, template, decision, start };
-        push(&mut self.decisions, past, self.max);
+        let past = PastDecision { changes: self.change_count, template, decision, start };
+        push(&mut self.decisions, past, self.max_decisions);
     }
 
     /// Returns the number of retained decisions that can still be explained.
     pub(super) fn len(&self) -> usize {
-        let oldest = self.count - self.changes.len() as u64;
+        let oldest = self.change_count - self.changes.len() as u64;
         self.decisions.iter().rev().take_while(|past| past.changes >= oldest).count()
     }
 
@@ -72,7 +72,7 @@ impl History {
     pub(super) fn recall(&self, current: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
         let past = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
         let mut cluster = current.clone();
-        let changes_since = (self.count - past.changes) as usize;
+        let changes_since = (self.change_count - past.changes) as usize;
         self.changes.iter().rev().take(changes_since).for_each(|change| undo(&mut cluster, change));
         Some((past, cluster))
     }

@@ -149,7 +149,11 @@ fn recommend_by_usage(
     let ready = counted.len();
     let up_with_unready = measured_ratio > 1.0 && !unready.is_empty();
     if missing.is_empty() && !up_with_unready {
-        return Ok(if tolerance.covers(measured_ratio) { current } else { (measured_ratio * ready as f64).ceil() as u32 });
+        return Ok(if tolerance.covers(measured_ratio) {
+            current
+        } else {
+            (measured_ratio * ready as f64).ceil() as u32
+        });
     }
     if measured_ratio < 1.0 {
         counted.extend(missing.iter().map(|request| (*request, fallback_usage(*request))));

@@ -19,9 +19,9 @@ pub fn with_tag(image: &str) -> String {
 pub(super) struct ImageScorer<'a> {
     /// One list for each of the pod's images that some node has: those nodes, with the image's size on each.
     nodes_by_image: Vec<&'a [(NodeId, i64)]>,
-    /*>>node_count*/ nodes: usize,
+    node_count: usize,
     /// The byte total that scores 100.
-    /*>>max_bytes*/ max: i64,
+    max_bytes: i64,
 }
 
 impl<'a> ImageScorer<'a> {
@@ -30,7 +30,7 @@ impl<'a> ImageScorer<'a> {
         let nodes_by_image: Vec<_> =
             template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
         let max = BYTES_MAX * template.images.len() as i64;
-        let locality = Self { nodes_by_image, nodes: cluster.node_count(), max };
+        let locality = Self { nodes_by_image, node_count: cluster.node_count(), max_bytes: max };
         // This usually ends early: most images that score at all do so on the first node that has them.
         let may_count = |nodes_by_image: &&[(NodeId, i64)]| {
             nodes_by_image.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
@@ -42,7 +42,7 @@ impl<'a> ImageScorer<'a> {
     pub(super) fn score(&self, node: NodeId) -> i64 {
         match self.bytes(node) {
             ..=BYTES_MIN => 0,
-            sum => SCORE_MAX * (sum.min(self.max) - BYTES_MIN) / (self.max - BYTES_MIN),
+            sum => SCORE_MAX * (sum.min(self.max_bytes) - BYTES_MIN) / (self.max_bytes - BYTES_MIN),
         }
     }
 
@@ -50,7 +50,7 @@ impl<'a> ImageScorer<'a> {
     fn bytes(&self, node: NodeId) -> i64 {
         let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
             let (_, size) = nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];
-            Some((size as f64 * (nodes_by_image.len() as f64 / self.nodes as f64)) as i64)
+            Some((size as f64 * (nodes_by_image.len() as f64 / self.node_count as f64)) as i64)
         };
         self.nodes_by_image.iter().filter_map(bytes).sum()
     }

@@ -80,18 +80,20 @@ impl<'a> DomainCounts<'a> {
             self.by_topology.len() - 1
         });
         let (domains, counts) = &mut self.by_topology[index];
-        domains.of(node).map(|domain| counts[domain] += amount).is_some()
+        domains.domain_of(node).map(|domain| counts[domain] += amount).is_some()
     }
 
     /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there is none.
     fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
         let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
-        let entry = found.and_then(|(domains, counts)| domains.of(node).map(|domain| (counts[domain], domains.value(domain))));
-entry.unwrap_or((0, ""))
+        let entry = found.and_then(|(domains, counts)| {
+            domains.domain_of(node).map(|domain| (counts[domain], domains.value(domain)))
+        });
+        entry.unwrap_or((0, ""))
     }
 
     fn sum(&self, node: NodeId) -> i64 {
-        self.by_topology.iter().filter_map(|(domains, counts)| Some(counts[domains.of(node)?])).sum()
+        self.by_topology.iter().filter_map(|(domains, counts)| Some(counts[domains.domain_of(node)?])).sum()
     }
 }
 
@@ -114,9 +116,9 @@ pub(super) struct PodFilter<'a> {
     /// The templates that a required term links to the incoming pod, in ID order.
     pairs: Rc<[(TemplateId, PairAffinity<'a>)]>,
     /// Per-domain matches of the incoming pod's affinity terms.
-    /*>>affinity_matches*/ met: DomainCounts<'a>,
+    affinity_matches: DomainCounts<'a>,
     /// Total number of affinity matches in all domains.
-    /*>>total_affinity_matches*/ met_anywhere: i64,
+    total_affinity_matches: i64,
     /// Per-domain matches of the incoming pod's anti-affinity terms.
     refused: DomainCounts<'a>,
     /// Per-domain anti-affinity terms of existing pods that match the incoming pod.
@@ -130,7 +132,8 @@ impl<'a> PodFilter<'a> {
         let has_required_terms = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
         let pair_with = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
         let pairs: Vec<_> = cluster.related_templates(pod).into_iter().filter_map(pair_with).collect();
-        let mut with_bound_pods: Vec<_> = pairs.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
+        let mut with_bound_pods: Vec<_> =
+            pairs.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
         if !has_required_terms && with_bound_pods.is_empty() {
             return None;
         }
@@ -139,7 +142,8 @@ impl<'a> PodFilter<'a> {
         let affinity_matches = DomainCounts::new();
         let refused = DomainCounts::new();
         let refusing = DomainCounts::new();
-        let mut filter = Self { cluster, pod, pairs: pairs.into(), met: affinity_matches, met_anywhere: 0, refused, refusing };
+        let mut filter =
+            Self { cluster, pod, pairs: pairs.into(), affinity_matches, total_affinity_matches: 0, refused, refusing };
         for (_, other) in with_bound_pods {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
         }
@@ -152,8 +156,8 @@ impl<'a> PodFilter<'a> {
         let (_, pair) = &self.pairs[index];
         if pair.meets_affinity {
             for term in &self.pod.affinity {
-                let counted = self.met.add(self.cluster, &term.topology_key, bound.node, sign);
-                self.met_anywhere += if counted { sign } else { 0 };
+                let counted = self.affinity_matches.add(self.cluster, &term.topology_key, bound.node, sign);
+                self.total_affinity_matches += if counted { sign } else { 0 };
             }
         }
         for key in &pair.refused_by {
@@ -167,21 +171,21 @@ impl<'a> PodFilter<'a> {
     /// Returns whether `node` passes the filter. This is cheaper than [`Self::rejection`], which builds strings.
     #[inline]
     pub(super) fn admits(&self, node: NodeId) -> bool {
-        let is_met = || self.pod.affinity.iter().all(|term| self.met.get(&term.topology_key, node).0 > 0);
-        let is_first = || self.met_anywhere == 0 && self.unmet(node).is_none();
+        let is_met = || self.pod.affinity.iter().all(|term| self.affinity_matches.get(&term.topology_key, node).0 > 0);
+        let is_first = || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
         self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first())
     }
 
     /// Returns the reason why `node` fails the filter, if it does.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
-        self.unmet(node).or_else(|| {
+        self.unmet_affinity(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
                 let (count, domain) = self.refused.get(&term.topology_key, node);
                 (count > 0).then(|| Reason::Refused { key: term.topology_key.clone(), domain: domain.to_owned() })
             });
             refused.or_else(|| {
                 self.refusing.by_topology.iter().find_map(|(domains, counts)| {
-                    let domain = domains.of(node).filter(|domain| counts[*domain] > 0)?;
+                    let domain = domains.domain_of(node).filter(|domain| counts[*domain] > 0)?;
                     let domain = domains.value(domain).to_owned();
                     Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
                 })
@@ -189,18 +193,18 @@ impl<'a> PodFilter<'a> {
         })
     }
 
-    /*>>unmet_affinity*/ fn unmet(&self, node: NodeId) -> Option<Reason> {
+    fn unmet_affinity(&self, node: NodeId) -> Option<Reason> {
         let mut first_unmet = None;
         for term in &self.pod.affinity {
             let Some(domain) = self.cluster.existing_node(node).labels.get(&term.topology_key) else {
                 return Some(Reason::NoTopology { key: term.topology_key.clone() });
             };
-            if self.met.get(&term.topology_key, node).0 <= 0 {
+            if self.affinity_matches.get(&term.topology_key, node).0 <= 0 {
                 first_unmet.get_or_insert((&term.topology_key, domain));
             }
         }
         let (key, domain) = first_unmet?;
-        let is_first = self.met_anywhere == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
+        let is_first = self.total_affinity_matches == 0 && meets_all_terms(self.cluster, self.pod, self.pod);
         (!is_first).then(|| Reason::NotMet { key: key.clone(), domain: domain.clone() })
     }
 }

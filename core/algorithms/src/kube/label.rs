@@ -69,7 +69,8 @@ impl Requirement {
             return Err(Invalid::new("key", "expected the name of a label, not an empty text"));
         }
         values.order_by(Ord::cmp);
-        let count_error = |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
+        let count_error =
+            |expected: &str| Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())));
         let test = match operator {
             Operator::In | Operator::NotIn if values.is_empty() => return count_error("at least one value"),
             Operator::In => Test::In(values),

@@ -33,7 +33,8 @@ impl<'a> NodeLocalPlugins<'a> {
         let balanced = balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
         let images = ImageScorer::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
         let weighted_balance = balanced.as_ref();
-        let fast = weighted_balance.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
+        let fast =
+            weighted_balance.and_then(|(weight, balanced)| FastScores::new((fit.0, &fit.1), (*weight, balanced)));
         Self { cluster, template, fit, balanced, images, fast }
     }
 
@@ -78,7 +79,8 @@ impl<'a> NodeLocalPlugins<'a> {
                 }
                 fast.score(capacity)
             });
-            let score = fast_score.unwrap_or_else(|| if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE });
+            let score = fast_score
+                .unwrap_or_else(|| if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE });
             if score >= top_nodes.score {
                 top_nodes.offer(node, score);
             }

@@ -83,13 +83,15 @@ impl PodTemplate {
 
     /// Returns all inter-pod affinity and anti-affinity terms, required and preferred.
     pub(super) fn terms(&self) -> Vec<&PodTerm> {
-        let preferred = self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|weighted| &weighted.term);
+        let preferred =
+            self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|weighted| &weighted.term);
         self.affinity.iter().chain(&self.anti_affinity).chain(preferred).collect()
     }
 
     /// Returns the selectors of the `DoNotSchedule` spread constraints and of all inter-pod terms.
     pub(super) fn selectors(&self) -> impl Iterator<Item = &Selector> {
-        let hard = self.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+        let hard =
+            self.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
         hard.map(|constraint| &constraint.selector).chain(self.terms().into_iter().map(|term| &term.selector)).flatten()
     }
 

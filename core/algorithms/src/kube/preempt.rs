@@ -53,7 +53,7 @@ impl Scheduler {
         if cluster.pod_template(template).never_preempts {
             return None;
         }
-        let mut matcher = BudgetMatcher { budgets, selecting: vec![None; cluster.templates().len()] };
+        let mut matcher = BudgetMatcher { budgets, budgets_by_template: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
             let is_resolvable = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
             is_resolvable.then(|| victims(cluster, &attempt, template, node, &mut matcher)).flatten()
@@ -87,7 +87,8 @@ fn victims(
     let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
     let incoming_priority = cluster.pod_template(template).priority;
     let node_pods = cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
-    let mut preemptible: Vec<(PodId, Bound)> = node_pods.filter(|(_, bound)| priority(bound) < incoming_priority).collect();
+    let mut preemptible: Vec<(PodId, Bound)> =
+        node_pods.filter(|(_, bound)| priority(bound) < incoming_priority).collect();
     if preemptible.is_empty() {
         return None;
     }
@@ -98,7 +99,7 @@ fn victims(
         (u64::from(importance) << 32 | start >> 32, start as u32)
     });
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
-    preemptible.iter().for_each(|(_, bound)| trial.count(bound, -1));
+    preemptible.iter().for_each(|(_, bound)| trial.update(bound, -1));
     if !trial.fits() {
         return None;
     }
@@ -107,22 +108,23 @@ fn victims(
     let mut violations = 0;
     for violates_budget in [true, false] {
         for index in (0..preemptible.len()).filter(|index| violating[*index] == violates_budget) {
-            trial.count(&preemptible[index].1, 1);
+            trial.update(&preemptible[index].1, 1);
             if !trial.fits() {
-                trial.count(&preemptible[index].1, -1);
+                trial.update(&preemptible[index].1, -1);
                 is_victim[index] = true;
                 violations += u32::from(violates_budget);
             }
         }
     }
-    let victims = preemptible.iter().zip(is_victim).filter(|(_, is_victim)| *is_victim).map(|((pod, _), _)| *pod).collect();
+    let victims =
+        preemptible.iter().zip(is_victim).filter(|(_, is_victim)| *is_victim).map(|((pod, _), _)| *pod).collect();
     Some(Preemption { node, victims, violations })
 }
 
 /// The disruption budgets, with a cache of the budgets that select each template. Matching them again on every node would cost O(pods × budgets).
 struct BudgetMatcher<'a> {
     budgets: &'a [Budget],
-    /*>>budgets_by_template*/ selecting: Vec<Option<Vec<usize>>>,
+    budgets_by_template: Vec<Option<Vec<usize>>>,
 }
 
 impl BudgetMatcher<'_> {
@@ -137,7 +139,7 @@ impl BudgetMatcher<'_> {
                 let selector = selector.as_ref().filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
                 *namespace == pod.namespace && selector.is_some_and(|selector| selector.matches(&pod.labels))
             };
-            let cached = &mut self.selecting[bound.template.0 as usize];
+            let cached = &mut self.budgets_by_template[bound.template.0 as usize];
             let mut is_violation = false;
             for index in cached.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect()) {
                 allowed[*index] -= 1;
@@ -168,7 +170,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod.
-    /*>>update*/ fn count(&mut self, bound: &Bound, sign: i64) {
+    fn update(&mut self, bound: &Bound, sign: i64) {
         let demand = &self.cluster.template(bound.template).demand;
         self.capacity.pods = self.capacity.pods.wrapping_add_signed(sign as i32);
         self.capacity.cpu.requested += sign * demand.requested[CPU];

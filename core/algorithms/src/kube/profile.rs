@@ -94,13 +94,15 @@ impl Sampling {
     /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes` nodes.
     pub fn enough(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
-const BASE_PERCENT: usize = 50;
-const NODES_PER_PERCENT: usize = 125;
-const PERCENT_MIN: usize = 5;
+        const BASE_PERCENT: usize = 50;
+        const NODES_PER_PERCENT: usize = 125;
+        const PERCENT_MIN: usize = 5;
         match self {
             Self::All => nodes,
             Self::Percentage(percent) if nodes < NODES_MIN || percent >= 100 => nodes,
-            Self::Percentage(0) => (nodes * BASE_PERCENT.saturating_sub(nodes / NODES_PER_PERCENT).max(PERCENT_MIN) / 100).max(NODES_MIN),
+            Self::Percentage(0) => {
+                (nodes * BASE_PERCENT.saturating_sub(nodes / NODES_PER_PERCENT).max(PERCENT_MIN) / 100).max(NODES_MIN)
+            }
             Self::Percentage(percent) => (nodes * usize::from(percent) / 100).max(NODES_MIN),
         }
     }

@@ -133,12 +133,15 @@ impl Scheduler {
             });
             self.start = (self.start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
-        let shared_score = scorer.add_relative_scores(nodes, totals, column);
+        let score_of_every_node = scorer.add_relative_scores(nodes, totals, column);
         nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.offer(*node, *total));
         let ties = top_nodes.nodes.len() as u64;
         let draw = self.rng.as_mut().filter(|_| ties > 0).map_or(0, |rng| rng.below(ties) as usize);
         let winner = top_nodes.nodes.get(draw).copied();
-        winner.map_or(Decision::PENDING, |node| Decision { node: Some(node), score: top_nodes.score + shared_score })
+        winner.map_or(Decision::PENDING, |node| Decision {
+            node: Some(node),
+            score: top_nodes.score + score_of_every_node,
+        })
     }
 
     /// Returns the number of recent decisions that [`Self::funnel`] can explain.

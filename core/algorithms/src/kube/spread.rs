@@ -91,16 +91,17 @@ impl SpreadConstraint {
     fn matches(&self, incoming: &PodTemplate, other: &PodTemplate) -> bool {
         incoming.namespace == other.namespace
             && self.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
-            && self.kept_keys(incoming).all(|key| incoming.labels.get(key) == other.labels.get(key))
+            && self.present_label_keys(incoming).all(|key| incoming.labels.get(key) == other.labels.get(key))
     }
 
-    /*>>present_label_keys*/ fn kept_keys<'a>(&'a self, incoming: &'a PodTemplate) -> impl Iterator<Item = &'a String> {
+    fn present_label_keys<'a>(&'a self, incoming: &'a PodTemplate) -> impl Iterator<Item = &'a String> {
         self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
     /// Returns whether the constraint counts any pods. Kubernetes counts none if the selector is empty, even after adding `match_label_keys`.
-    /*>>counts_pods*/ fn counts(&self, incoming: &PodTemplate) -> bool {
-        self.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || self.kept_keys(incoming).next().is_some()
+    fn counts_pods(&self, incoming: &PodTemplate) -> bool {
+        self.selector.as_ref().is_some_and(|selector| !selector.is_empty())
+            || self.present_label_keys(incoming).next().is_some()
     }
 
     /// Returns whether the node affinity and taint policies let `node` count towards its domain.
@@ -127,7 +128,7 @@ impl<'a> Spread<'a> {
     fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
         let constraints = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
-            let selector = constraint.selector.as_ref().filter(|_| constraint.counts(pod));
+            let selector = constraint.selector.as_ref().filter(|_| constraint.counts_pods(pod));
             let candidates = selector.map_or(&[][..], |selector| cluster.candidate_templates(selector)).iter().copied();
             let counted = candidates.filter(|other| constraint.matches(pod, cluster.pod_template(*other))).collect();
             Self { constraint, domains: cluster.domains(&constraint.topology_key), counted }
@@ -159,13 +160,15 @@ impl<'a> Spread<'a> {
     ) -> Vec<Option<i64>> {
         let mut counts = vec![None; self.domains.len()];
         let mut unseen = self.domains.len();
-        for domain in nodes.filter_map(|node| self.domains.of(node)) {
+        for domain in nodes.filter_map(|node| self.domains.domain_of(node)) {
             unseen -= usize::from(counts[domain].replace(0).is_none());
             if unseen == 0 {
                 break;
             }
         }
-        for domain in self.hosts(cluster).filter(|node| is_eligible(*node)).filter_map(|node| self.domains.of(node)) {
+        for domain in
+            self.hosts(cluster).filter(|node| is_eligible(*node)).filter_map(|node| self.domains.domain_of(node))
+        {
             counts[domain] = counts[domain].map(|count| count + 1);
         }
         counts
@@ -174,7 +177,7 @@ impl<'a> Spread<'a> {
 
 /// Returns whether `node` has every non-optional topology label of `spreads`.
 fn has_all_topologies(spreads: &[Spread], node: NodeId) -> bool {
-    spreads.iter().all(|spread| spread.is_topology_optional() || spread.domains.of(node).is_some())
+    spreads.iter().all(|spread| spread.is_topology_optional() || spread.domains.domain_of(node).is_some())
 }
 
 /// The filter state of one `DoNotSchedule` constraint.
@@ -184,15 +187,18 @@ struct HardConstraint<'a> {
     /// Number of matching pods in each domain, or `None` if the domain has no eligible node.
     counts: Vec<Option<i64>>,
     /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
-    /*>>self_match*/ own: i64,
+    self_match: i64,
     min_count: i64,
 }
 
 impl HardConstraint<'_> {
     #[inline]
     fn admits(&self, node: NodeId) -> bool {
-        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.own - self.min_count;
-        self.spread.domains.of(node).is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
+        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.self_match - self.min_count;
+        self.spread
+            .domains
+            .domain_of(node)
+            .is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
     }
 
     fn find_min(&mut self) {
@@ -223,7 +229,7 @@ impl<'a> SpreadFilter<'a> {
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let self_match = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = HardConstraint { spread: spread.clone(), counts, own: self_match, min_count: 0 };
+            let mut hard = HardConstraint { spread: spread.clone(), counts, self_match, min_count: 0 };
             hard.find_min();
             hard
         };
@@ -232,10 +238,10 @@ impl<'a> SpreadFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1) its node.
     pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
-        let has_all = self.constraints.iter().all(|hard| hard.spread.domains.of(bound.node).is_some());
+        let has_all = self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
         for hard in self.constraints.iter_mut().filter(|_| has_all) {
             if hard.spread.counts(bound) && hard.spread.constraint.includes(cluster, self.template, bound.node) {
-                let domain = hard.spread.domains.of(bound.node).expect("it has every topology");
+                let domain = hard.spread.domains.domain_of(bound.node).expect("it has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
                 hard.find_min();
             }
@@ -249,14 +255,14 @@ impl<'a> SpreadFilter<'a> {
     }
 
     /// Returns the index of the first constraint that `node` violates, and the node's domain in that topology.
-    /*>>first_violation*/ pub(super) fn first_broken(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
+    pub(super) fn first_violation(&self, node: NodeId) -> Option<(usize, Option<usize>)> {
         let index = self.constraints.iter().position(|hard| !hard.admits(node))?;
-        Some((index, self.constraints[index].spread.domains.of(node)))
+        Some((index, self.constraints[index].spread.domains.domain_of(node)))
     }
 
     /// Returns the rejection reason for the first constraint that `node` violates.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
-        let (index, domain) = self.first_broken(node)?;
+        let (index, domain) = self.first_violation(node)?;
         let hard = &self.constraints[index];
         let Spread { constraint, domains, .. } = hard.spread;
         let key = constraint.topology_key.clone();
@@ -265,7 +271,7 @@ impl<'a> SpreadFilter<'a> {
             key,
             domain: domains.value(domain).to_owned(),
             count: hard.counts[domain].unwrap_or(0),
-            own: hard.own,
+            own: hard.self_match,
             least: hard.min_count,
             max_skew: constraint.max_skew,
         })
@@ -298,13 +304,13 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
             let is_eligible = |node| has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node);
             let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
             // Nodes without the label form one additional domain.
-            let has_unlabelled = candidates.iter().any(|node| domains.of(*node).is_none());
+            let has_unlabelled = candidates.iter().any(|node| domains.domain_of(*node).is_none());
             let domain_count = counts.iter().flatten().count() + usize::from(has_unlabelled);
             (counts.iter().map(|count| count.unwrap_or(0)).collect(), domain_count)
         };
         let weight = libm::log((domain_count + 2) as f64);
         for (sum, node) in sums.iter_mut().zip(&candidates) {
-            if let Some(domain) = domains.of(*node) {
+            if let Some(domain) = domains.domain_of(*node) {
                 let count = counts[if by_node { node.index() } else { domain }];
                 *sum += count as f64 * weight + f64::from(constraint.max_skew - 1);
             }

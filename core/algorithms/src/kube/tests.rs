@@ -193,7 +193,8 @@ fn scheduler_handles_thousands_of_labels() {
     for index in 0..20 {
         scheduler.add_node(Node { labels: many_labels.clone(), ..node(&format!("n{index}"), 100) }).unwrap();
     }
-    let template = scheduler.template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) }).unwrap();
+    let template =
+        scheduler.template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) }).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(NodeId(0)));
     assert_eq!(scheduler.funnel(0).unwrap().ties, 20);
 }

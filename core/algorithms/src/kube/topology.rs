@@ -35,7 +35,7 @@ impl Domains {
 
     /// Returns the index of the domain of `node`, or `None` if the node lacks the label.
     #[inline]
-    /*>>domain_of*/ pub(super) fn of(&self, node: NodeId) -> Option<usize> {
+    pub(super) fn domain_of(&self, node: NodeId) -> Option<usize> {
         let domain = self.by_node[node.index()];
         (domain != NONE).then_some(domain as usize)
     }

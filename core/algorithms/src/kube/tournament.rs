@@ -5,7 +5,7 @@
 pub(super) struct Tournament {
     /// The tree in heap layout: the root is at index 1, and the leaves start at `first_leaf`.
     winners: Vec<Key>,
-    /*>>first_leaf*/ half: usize,
+    first_leaf: usize,
 }
 
 /// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower index. An empty slot has key 0.
@@ -31,11 +31,11 @@ impl Tournament {
         for position in (1..first_leaf).rev() {
             winners[position] = winners[2 * position].max(winners[2 * position + 1]);
         }
-        Self { winners, half: first_leaf }
+        Self { winners, first_leaf }
     }
 
     pub(super) fn set(&mut self, index: usize, score: Option<i32>) {
-        let mut position = self.half + index;
+        let mut position = self.first_leaf + index;
         let mut winner = key(index, score);
         while self.winners[position] != winner {
             self.winners[position] = winner;
@@ -60,8 +60,8 @@ impl Tournament {
             loop {
                 let position = stack.pop()?;
                 if self.winners[position] >> 32 == best {
-                    if position >= self.half {
-                        return Some(position - self.half);
+                    if position >= self.first_leaf {
+                        return Some(position - self.first_leaf);
                     }
                     stack.extend([2 * position + 1, 2 * position]);
                 }

@@ -106,8 +106,10 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     }
     let mut meter = StepMeter::new(budget);
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
-    let heuristics = [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
-    let packings = heuristics.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
+    let heuristics =
+        [(Fit::First, Order::DecreasingSum), (Fit::Best, Order::DecreasingSum), (Fit::First, Order::Given)];
+    let packings =
+        heuristics.map(|(fit, order)| pack(&vectors, &[capacity], fit, order).expect("every item fits a bin"));
     let mut best = packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bins(&best) {

@@ -51,18 +51,23 @@ impl Shares {
     }
 
     /// Returns `amount / capacity` on this scale, or 0 if `capacity` is 0.
-    /*>>share*/ pub fn of(&self, amount: u64, capacity: u64) -> u128 {
+    pub fn share(&self, amount: u64, capacity: u64) -> u128 {
         if capacity == 0 { 0 } else { u128::from(amount) * self.unit / u128::from(capacity) }
+    }
+
+    /// The older name of [`Self::share`].
+    pub fn of(&self, amount: u64, capacity: u64) -> u128 {
+        self.share(amount, capacity)
     }
 
     /// Returns the sum of the shares over all resources.
     pub fn sum(&self, amounts: &[u64], capacity: &[u64]) -> u128 {
-        amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.of(amount, capacity)).sum()
+        amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.share(amount, capacity)).sum()
     }
 
     /// Returns the largest share of any resource.
     pub fn dominant(&self, amounts: &[u64], capacity: &[u64]) -> u128 {
-        let shares = amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.of(amount, capacity));
+        let shares = amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.share(amount, capacity));
         shares.max().unwrap_or(0)
     }
 

@@ -34,8 +34,8 @@ const KNAPSACK_BUDGET: Budget = Budget(10_000_000);
 pub fn search(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
     let mut tree = Tree { cost, load, best: None, meter: StepMeter::new(budget), is_truncated: false };
-    let start = Node { agent: vec![None; jobs], free: capacity.to_vec(), spent: 0, price: vec![0; jobs] };
-    let bound = if tree.meter.has_left() { tree.explore(start, ROOT_PRICE_ROUNDS) } else { 0 };
+    let start = Node { agent: vec![None; jobs], free: capacity.to_vec(), assigned_cost: 0, price: vec![0; jobs] };
+    let bound = if tree.meter.is_within_budget() { tree.explore(start, ROOT_PRICE_ROUNDS) } else { 0 };
     let proved = !tree.is_truncated;
     let value = tree.best.as_ref().map(|best| best.value);
     let bound = if proved { value.unwrap_or(bound) } else { bound };
@@ -58,7 +58,7 @@ struct Node {
     /// The remaining capacity of each agent.
     free: Vec<u64>,
     /// The total cost of the assigned jobs.
-    /*>>assigned_cost*/ spent: i64,
+    assigned_cost: i64,
     /// The Lagrange multiplier of each job, in thousandths.
     price: Vec<i64>,
 }
@@ -66,14 +66,14 @@ struct Node {
 impl Tree<'_> {
     /// Searches the subtree of `node`, and returns the node's lower bound.
     fn explore(&mut self, mut node: Node, rounds: u32) -> i64 {
-        if !self.meter.has_left() {
+        if !self.meter.is_within_budget() {
             self.is_truncated = true;
-            return node.spent;
+            return node.assigned_cost;
         }
         let unassigned: Vec<usize> = (0..node.agent.len()).filter(|&job| node.agent[job].is_none()).collect();
         if unassigned.is_empty() {
-            self.keep_best(node.spent, node.agent.iter().flatten().copied().collect());
-            return node.spent;
+            self.keep_best(node.assigned_cost, node.agent.iter().flatten().copied().collect());
+            return node.assigned_cost;
         }
         let Some((bound, bidders)) = self.bound(&mut node, &unassigned, rounds) else { return i64::MAX };
         if self.best.as_ref().is_some_and(|best| bound >= best.value) {
@@ -92,7 +92,7 @@ impl Tree<'_> {
             let mut next = node.clone();
             next.agent[job] = Some(agent);
             next.free[agent] -= self.load[agent][job];
-            next.spent += self.cost[agent][job];
+            next.assigned_cost += self.cost[agent][job];
             self.explore(next, CHILD_PRICE_ROUNDS);
         }
         bound
@@ -115,7 +115,7 @@ impl Tree<'_> {
         let mut stalled_rounds = 0;
         let mut step_scale = 2.0;
         let mut best_prices = node.price.clone();
-let mut best_bidders = Vec::new();
+        let mut best_bidders = Vec::new();
         for _ in 0..rounds {
             let bidders = self.bidders(node, unassigned);
             let gain = |job: usize| -> i64 {
@@ -126,7 +126,7 @@ let mut best_bidders = Vec::new();
                 bound = value;
                 stalled_rounds = 0;
                 best_prices.clone_from(&node.price);
-best_bidders.clone_from(&bidders);
+                best_bidders.clone_from(&bidders);
             } else {
                 stalled_rounds += 1;
                 if stalled_rounds % STALLED_ROUNDS_MAX == 0 {
@@ -136,18 +136,22 @@ best_bidders.clone_from(&bidders);
             self.repair(node, unassigned, &bidders);
             let best_cost = self.best.as_ref().map(|best| best.value);
             let squared_norm: i64 = unassigned.iter().map(|&job| (bidders[job].len() as i64 - 1).pow(2)).sum();
-            if squared_norm == 0 || best_cost.is_some_and(|best_cost| ceil_cost(bound) + node.spent >= best_cost) || !self.meter.has_left() {
+            if squared_norm == 0
+                || best_cost.is_some_and(|best_cost| ceil_cost(bound) + node.assigned_cost >= best_cost)
+                || !self.meter.is_within_budget()
+            {
                 break;
             }
             // Aim at the best known cost or, if there is none yet, about 5 % above the current value.
-            let target_gap = best_cost.map_or(value.abs() / 20 + SCALE, |best_cost| (best_cost - node.spent) * SCALE - value);
+            let target_gap = best_cost
+                .map_or(value.abs() / 20 + SCALE, |best_cost| (best_cost - node.assigned_cost) * SCALE - value);
             let step = step_scale * target_gap.max(1) as f64 / squared_norm as f64;
             for &job in unassigned {
                 node.price[job] += (step * (1 - bidders[job].len() as i64) as f64) as i64;
             }
         }
         node.price = best_prices;
-        Some((ceil_cost(bound) + node.spent, best_bidders))
+        Some((ceil_cost(bound) + node.assigned_cost, best_bidders))
     }
 
     /// Returns each job's bidders: the agents that select it when each solves a knapsack over the jobs whose price exceeds their cost.
@@ -175,7 +179,7 @@ best_bidders.clone_from(&bidders);
     fn repair(&mut self, node: &Node, unassigned: &[usize], bidders: &[Vec<usize>]) {
         let mut agents = node.agent.clone();
         let mut free = node.free.clone();
-        let mut value = node.spent;
+        let mut value = node.assigned_cost;
         let mut without_bids = Vec::new();
         for &job in unassigned {
             match bidders[job].iter().copied().min_by_key(|&agent| self.cost[agent][job]) {
@@ -216,7 +220,7 @@ mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
 
-    /*>>brute_force*/ fn by_hand(cost: &[Vec<i64>], load: &[Vec<u64>], free: &mut [u64], job: usize) -> Option<i64> {
+    fn brute_force(cost: &[Vec<i64>], load: &[Vec<u64>], free: &mut [u64], job: usize) -> Option<i64> {
         if job == cost[0].len() {
             return Some(0);
         }
@@ -224,7 +228,7 @@ mod tests {
         for agent in 0..cost.len() {
             if load[agent][job] <= free[agent] {
                 free[agent] -= load[agent][job];
-                let rest = by_hand(cost, load, free, job + 1).map(|rest| rest + cost[agent][job]);
+                let rest = brute_force(cost, load, free, job + 1).map(|rest| rest + cost[agent][job]);
                 free[agent] += load[agent][job];
                 best = best.into_iter().chain(rest).min();
             }
@@ -242,12 +246,13 @@ mod tests {
             let mut table = |max: u64| -> Vec<Vec<u64>> {
                 (0..agents).map(|_| (0..jobs).map(|_| rng.below(max) + 1).collect()).collect()
             };
-            let cost: Vec<Vec<i64>> = table(20).iter().map(|row| row.iter().map(|&entry| entry as i64).collect()).collect();
+            let cost: Vec<Vec<i64>> =
+                table(20).iter().map(|row| row.iter().map(|&entry| entry as i64).collect()).collect();
             let load = table(9);
             let mut capacity: Vec<u64> = (0..agents).map(|_| 4 + rng.below(20)).collect();
             let found = search(&cost, &load, &capacity, Budget::SECONDS);
             assert!(found.proved);
-            let expected = by_hand(&cost, &load, &mut capacity, 0);
+            let expected = brute_force(&cost, &load, &mut capacity, 0);
             assert_eq!(found.best.as_ref().map(|best| best.value), expected, "{cost:?} {load:?} {capacity:?}");
             feasible_cases += u32::from(expected.is_some());
         }

@@ -11,9 +11,9 @@ use super::start_order::{Cycle, start_order};
 pub struct Dag {
     time: Vec<Vec<u64>>,
     /// The successors of each task, with the data transfer time to each.
-    /*>>successors*/ next: Vec<Vec<(usize, u64)>>,
+    successors: Vec<Vec<(usize, u64)>>,
     /// The predecessors of each task, with the data transfer time from each.
-    /*>>predecessors*/ previous: Vec<Vec<(usize, u64)>>,
+    predecessors: Vec<Vec<(usize, u64)>>,
     /// The tasks in topological order.
     order: Vec<usize>,
 }
@@ -61,7 +61,7 @@ impl Dag {
         let dependencies: Vec<Vec<usize>> =
             predecessors.iter().map(|from: &Vec<(usize, u64)>| from.iter().map(|&(task, _)| task).collect()).collect();
         let order = start_order(&dependencies)?.order;
-        Ok(Self { time, next: successors, previous: predecessors, order })
+        Ok(Self { time, successors, predecessors, order })
     }
 
     fn processors(&self) -> usize {
@@ -76,7 +76,7 @@ impl Dag {
     pub fn upward_ranks(&self) -> Vec<f64> {
         let mut ranks = vec![0.0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let lengths = self.next[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
+            let lengths = self.successors[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
             ranks[task] = self.mean(task) + lengths.fold(0.0, f64::max);
         }
         ranks
@@ -103,13 +103,15 @@ impl Dag {
         let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
         let mut upward = vec![0; self.time.len()];
         for &task in self.order.iter().rev() {
-            let lengths = self.next[task].iter().map(|&(next, transfer)| u128::from(transfer) * scale + upward[next]);
+            let lengths =
+                self.successors[task].iter().map(|&(next, transfer)| u128::from(transfer) * scale + upward[next]);
             upward[task] = total(task) + lengths.max().unwrap_or(0);
         }
         let mut downward = vec![0; self.time.len()];
         for &task in &self.order {
-            let lengths = self.previous[task].iter();
-            let lengths = lengths.map(|&(previous, transfer)| downward[previous] + total(previous) + u128::from(transfer) * scale);
+            let lengths = self.predecessors[task].iter();
+            let lengths = lengths
+                .map(|&(previous, transfer)| downward[previous] + total(previous) + u128::from(transfer) * scale);
             downward[task] = lengths.max().unwrap_or(0);
         }
         upward.into_iter().zip(downward).map(|(upward, downward)| upward + downward).collect()
@@ -120,11 +122,11 @@ impl Dag {
         let longest = path_lengths.iter().max();
         let is_critical = |task: &usize| Some(&path_lengths[*task]) == longest;
         let mut path: Vec<usize> = Vec::new();
-        let start = (0..self.time.len()).filter(|&task| self.previous[task].is_empty()).find(is_critical);
+        let start = (0..self.time.len()).filter(|&task| self.predecessors[task].is_empty()).find(is_critical);
         let mut current = start;
         while let Some(task) = current {
             path.push(task);
-            current = self.next[task].iter().map(|&(next, _)| next).filter(is_critical).min();
+            current = self.successors[task].iter().map(|&(next, _)| next).filter(is_critical).min();
         }
         path
     }
@@ -135,7 +137,7 @@ impl Dag {
         compare: impl Fn(usize, usize) -> std::cmp::Ordering,
         pinned: impl Fn(usize) -> Option<usize>,
     ) -> Schedule {
-        let mut in_degree: Vec<usize> = self.previous.iter().map(Vec::len).collect();
+        let mut in_degree: Vec<usize> = self.predecessors.iter().map(Vec::len).collect();
         let mut ready: Vec<usize> = (0..self.time.len()).filter(|&task| in_degree[task] == 0).collect();
         let mut busy: Vec<Vec<Slot>> = vec![Vec::new(); self.processors()];
         let mut slots = vec![Slot { start: 0, finish: 0, processor: 0 }; self.time.len()];
@@ -154,7 +156,7 @@ impl Dag {
                 busy[slot.processor].partition_point(|other| (other.start, other.finish) <= (slot.start, slot.finish));
             busy[slot.processor].insert(insert_at, slot);
             order.push(task);
-            for &(next, _) in &self.next[task] {
+            for &(next, _) in &self.successors[task] {
                 in_degree[next] -= 1;
                 if in_degree[next] == 0 {
                     ready.push(next);
@@ -166,7 +168,7 @@ impl Dag {
 
     /// Returns the earliest slot for `task` on `processor`, either in a gap between the `busy` slots or after them.
     fn earliest_slot(&self, task: usize, processor: usize, slots: &[Slot], busy: &[Slot]) -> Slot {
-        let arrivals = self.previous[task].iter().map(|&(previous, transfer)| {
+        let arrivals = self.predecessors[task].iter().map(|&(previous, transfer)| {
             let from = slots[previous];
             from.finish + if from.processor == processor { 0 } else { transfer }
         });

@@ -15,7 +15,7 @@ use tabu::Tabu;
 use windows::Windows;
 
 /// The step budget of the tabu search's first turn.
-/*>>FIRST_TURN_STEPS*/ const FIRST_TURN: u64 = 2_000_000;
+const FIRST_TURN_STEPS: u64 = 2_000_000;
 
 /// The ratio of branching steps to tabu search steps in each turn.
 const BRANCH_STEPS_FACTOR: u64 = 6;
@@ -128,11 +128,11 @@ fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
     let bound = windows.bound(best.makespan(shop), meter);
     let mut tabu = Tabu::new(shop);
     let mut branch = Branch::new(shop);
-    let mut turn_steps = FIRST_TURN;
+    let mut turn_steps = FIRST_TURN_STEPS;
     loop {
         tabu.improve(&mut best, bound, meter, turn_steps);
         let makespan = best.makespan(shop);
-        if makespan == bound || !meter.has_left() {
+        if makespan == bound || !meter.is_within_budget() {
             return (best, bound);
         }
         match branch.search(&mut windows, &best, meter, BRANCH_STEPS_FACTOR * turn_steps) {

@@ -152,7 +152,8 @@ impl<'a> Core<'a> {
         let mut changed_index = 0;
         while unchanged_index < count || changed_index < count {
             let unchanged = old.get(unchanged_index);
-            let toggled = old.get(changed_index).map(|state| (state.weight + weight, state.profit + profit, state.node));
+            let toggled =
+                old.get(changed_index).map(|state| (state.weight + weight, state.profit + profit, state.node));
             let take_unchanged = match (unchanged, toggled) {
                 (Some(state), Some(toggled)) => (state.weight, -state.profit) <= (toggled.0, -toggled.1),
                 (state, _) => state.is_some(),

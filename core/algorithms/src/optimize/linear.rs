@@ -131,7 +131,8 @@ impl Program {
         };
         let rows_hold = self.rows.iter().all(|row| {
             let terms = row.coefficients.iter().zip(x).map(|(coefficient, x)| coefficient * x);
-            let (value, magnitude) = terms.fold((0.0, row.limit.abs()), |(sum, magnitude), term| (sum + term, magnitude + term.abs()));
+            let (value, magnitude) =
+                terms.fold((0.0, row.limit.abs()), |(sum, magnitude), term| (sum + term, magnitude + term.abs()));
             match row.relation {
                 Relation::AtMost => within(f64::NEG_INFINITY, value, row.limit, magnitude),
                 Relation::Equal => within(row.limit, value, row.limit, magnitude),

@@ -61,7 +61,7 @@ pub fn search(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)], 
         return Search { best: None, bound: 0, proved: false, steps: 0 };
     }
     let nodes: Vec<Node> = nodes.iter().map(|node| tightened(node, items, &mut meter)).collect();
-    let mut sets = Sets::new(&nodes, items);
+    let mut sets = NodeSetSearch::new(&nodes, items);
     let packing = Packing::new(&nodes, items, conflicts);
     let best = sets.first_answer(&packing, &mut meter);
     let (best, bound, proved) = sets.cheapest(&packing, best, &mut meter);
@@ -83,7 +83,7 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     node
 }
 
-/*>>NodeSetSearch*/ struct Sets<'a> {
+struct NodeSetSearch<'a> {
     nodes: &'a [Node],
     /// The nodes that cost nothing, which are part of every set.
     free: Set,
@@ -93,7 +93,7 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     by_price: Vec<Vec<usize>>,
     /// The total demand of all items for each resource.
     total: Vec<u64>,
-    waiting: BinaryHeap<Reverse<Waiting>>,
+    waiting: BinaryHeap<Reverse<Candidate>>,
     /// The shape of each node: the index of the first node with equal capacity. Packing depends only on how many nodes of each shape a set has.
     shape: Vec<usize>,
     /// Node counts per shape that proved insufficient. Any set with no more of each shape is also insufficient.
@@ -102,7 +102,7 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
 
 /// A candidate set of nodes, which may still be extended with nodes from index `from` of `order`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-/*>>Candidate*/ struct Waiting {
+struct Candidate {
     /// A lower bound on the cost of any extension that holds all items.
     bound: u64,
     cost: u64,
@@ -110,14 +110,15 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
     from: usize,
 }
 
-impl<'a> Sets<'a> {
+impl<'a> NodeSetSearch<'a> {
     fn new(nodes: &'a [Node], items: &[Vec<u64>]) -> Self {
         let resources = nodes.first().map_or(0, |node| node.capacity.len());
         let (free, mut order): (Vec<usize>, Vec<usize>) = (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
         order.order_by_key(|&node| (Reverse(nodes[node].cost), node));
         let by_price = |resource: usize| {
             let node = |index: usize| &nodes[order[index]];
-            let mut indices: Vec<usize> = (0..order.len()).filter(|&index| node(index).capacity[resource] > 0).collect();
+            let mut indices: Vec<usize> =
+                (0..order.len()).filter(|&index| node(index).capacity[resource] > 0).collect();
             let price = |a: usize, b: usize| u128::from(node(a).cost) * u128::from(node(b).capacity[resource]);
             indices.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
             indices
@@ -205,7 +206,7 @@ impl<'a> Sets<'a> {
     }
 
     /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is used.
-    fn grow(&mut self, parent: Waiting, meter: &mut StepMeter) {
+    fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
         for index in parent.from..self.order.len() {
             let node = self.order[index];
             let is_new = !self.order[parent.from..index].iter().any(|&other| self.nodes[other] == self.nodes[node]);
@@ -218,7 +219,7 @@ impl<'a> Sets<'a> {
 
     fn enqueue(&mut self, set: Set, cost: u64, from: usize) {
         if let Some(price) = self.price_of_rest(set, from) {
-            self.waiting.push(Reverse(Waiting { bound: cost + price, cost, set, from }));
+            self.waiting.push(Reverse(Candidate { bound: cost + price, cost, set, from }));
         }
     }
 

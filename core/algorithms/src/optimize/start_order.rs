@@ -68,8 +68,12 @@ fn find_cycle(dependencies: &[Vec<usize>], in_degree: &[usize]) -> Cycle {
     let mut path = vec![(0..dependencies.len()).find(is_blocked).expect("something waits")];
     loop {
         let last = path[path.len() - 1];
-        let next =
-            dependencies[last].iter().copied().filter(is_blocked).min().expect("something that waits is what it waits for");
+        let next = dependencies[last]
+            .iter()
+            .copied()
+            .filter(is_blocked)
+            .min()
+            .expect("something that waits is what it waits for");
         if let Some(start) = path.iter().position(|&item| item == next) {
             path.drain(..start);
             let lowest = (0..path.len()).min_by_key(|&index| path[index]).expect("a cycle is not empty");

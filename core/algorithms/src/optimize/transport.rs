@@ -70,8 +70,10 @@ struct ShortestPaths {
 
 impl Network<'_> {
     fn send(&mut self, source: usize, mut remaining: u64, meter: &mut StepMeter) -> Option<()> {
-        let min_potential = |(sink, cost): (usize, &Option<i64>)| Some(self.sink_potential[sink] - i128::from((*cost)?));
-        self.source_potential[source] = self.cost[source].iter().enumerate().filter_map(min_potential).max().unwrap_or(0);
+        let min_potential =
+            |(sink, cost): (usize, &Option<i64>)| Some(self.sink_potential[sink] - i128::from((*cost)?));
+        self.source_potential[source] =
+            self.cost[source].iter().enumerate().filter_map(min_potential).max().unwrap_or(0);
         while remaining > 0 {
             let paths = self.shortest_paths(source, meter)?;
             for (potential, distance) in self.source_potential.iter_mut().zip(&paths.source) {
@@ -158,13 +160,13 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     /// Returns the minimum cost by trying every sink for every unit. `units` lists the source of each unit.
-    /*>>brute_force*/ fn by_hand(units: &[usize], capacity: &mut [u64], cost: &[Vec<Option<i64>>]) -> Option<i128> {
+    fn brute_force(units: &[usize], capacity: &mut [u64], cost: &[Vec<Option<i64>>]) -> Option<i128> {
         let Some((source, rest)) = units.split_first() else { return Some(0) };
         let mut best = None;
         for sink in 0..capacity.len() {
             let Some(price) = cost[*source][sink].filter(|_| capacity[sink] > 0) else { continue };
             capacity[sink] -= 1;
-            let total = by_hand(rest, capacity, cost).map(|total| total + i128::from(price));
+            let total = brute_force(rest, capacity, cost).map(|total| total + i128::from(price));
             capacity[sink] += 1;
             best = best.into_iter().chain(total).min();
         }
@@ -183,7 +185,7 @@ mod tests {
             let found = transport(&supply, &capacity, &cost, Budget::SECONDS);
             let units: Vec<usize> =
                 (0..supply.len()).flat_map(|source| std::iter::repeat_n(source, supply[source] as usize)).collect();
-            let expected = by_hand(&units, &mut capacity, &cost);
+            let expected = brute_force(&units, &mut capacity, &cost);
             assert_eq!(found.as_ref().map(|found| found.cost), expected, "{supply:?} {capacity:?} {cost:?}");
             let Some(found) = found else { continue };
             feasible_cases += 1;

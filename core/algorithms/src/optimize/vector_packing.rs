@@ -66,7 +66,8 @@ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();
         martello_toth_bound(capacity, &sizes)
     };
-    let fit_together = |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
+    let fit_together =
+        |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
     let shares = Shares::new(capacity.iter().copied());
     let mut largest_first: Vec<&Vec<u64>> = items.iter().collect();
     largest_first.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
@@ -76,7 +77,14 @@ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
             incompatible.push(item);
         }
     }
-    capacity.iter().enumerate().map(resource_bound).max().unwrap_or(0).max(incompatible.len()).max(usize::from(!items.is_empty()))
+    capacity
+        .iter()
+        .enumerate()
+        .map(resource_bound)
+        .max()
+        .unwrap_or(0)
+        .max(incompatible.len())
+        .max(usize::from(!items.is_empty()))
 }
 
 /// A bit set of indices into `Completion::items`.
@@ -128,7 +136,8 @@ impl Completion {
         let allowed_waste = |(resource, &capacity): (usize, &u64)| {
             (u128::from(capacity) * bins as u128).checked_sub(total(resource)).map(|allowed_waste| allowed_waste as u64)
         };
-        let Some(allowed_waste) = self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>() else {
+        let Some(allowed_waste) = self.capacity.iter().enumerate().map(allowed_waste).collect::<Option<Vec<u64>>>()
+        else {
             return Some(None);
         };
         self.bins.clear();
@@ -156,8 +165,9 @@ impl Completion {
             return false;
         }
         let largest = remaining.trailing_zeros() as usize;
-        let mut bin = OpenBin { search: self, left: remaining & !(1 << largest), spare: allowed_waste, fillings: Vec::new() };
-        let available = bin.without(&self.capacity, largest);
+        let mut bin =
+            OpenBin { search: self, remaining: remaining & !(1 << largest), allowed_waste, fillings: Vec::new() };
+        let available = bin.subtract_item(&self.capacity, largest);
         bin.extend(1 << largest, largest + 1, available, meter);
         let mut fillings = bin.fillings;
         self.is_complete &= fillings.len() <= FILLINGS_MAX;
@@ -165,14 +175,15 @@ impl Completion {
         for (_, set) in fillings {
             let used = |resource: usize| set_bits(set).map(|item| self.items[item][resource]).sum::<u64>();
             let allowed_waste = allowed_waste.iter().zip(&self.capacity).enumerate();
-            let allowed_waste: Vec<u64> =
-                allowed_waste.map(|(resource, (allowed_waste, capacity))| allowed_waste - (capacity - used(resource))).collect();
+            let allowed_waste: Vec<u64> = allowed_waste
+                .map(|(resource, (allowed_waste, capacity))| allowed_waste - (capacity - used(resource)))
+                .collect();
             self.bins.push(set);
             if self.fill(remaining & !set, bins_left - 1, &allowed_waste, meter) {
                 return true;
             }
             self.bins.pop();
-            if !meter.has_left() {
+            if !meter.is_within_budget() {
                 self.is_complete = false;
                 return false;
             }
@@ -188,8 +199,8 @@ impl Completion {
 struct OpenBin<'a> {
     search: &'a Completion,
     /// The items that may join the one that opened the bin.
-    /*>>remaining*/ left: Set,
-    /*>>allowed_waste*/ spare: &'a [u64],
+    remaining: Set,
+    allowed_waste: &'a [u64],
     /// The fillings found so far, each with its total share of the bin.
     fillings: Vec<(u128, Set)>,
 }
@@ -200,10 +211,11 @@ impl OpenBin<'_> {
         if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
-        let candidates = self.left & u128::MAX.checked_shl(from as u32).unwrap_or(0);
+        let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);
         let fitting = set_bits(candidates).filter(|&item| self.fits(item, &available));
         let Some(next) = fitting.clone().next() else {
-            let wastes_little = available.iter().zip(self.spare).all(|(available, allowed_waste)| available <= allowed_waste);
+            let wastes_little =
+                available.iter().zip(self.allowed_waste).all(|(available, allowed_waste)| available <= allowed_waste);
             if wastes_little && !self.is_dominated(contents, &available) {
                 let share = set_bits(contents).map(|item| self.search.share[item]).sum();
                 self.fillings.push((share, contents));
@@ -211,16 +223,20 @@ impl OpenBin<'_> {
             return;
         };
         // Prune if the waste is too high even with every item that fits individually.
-        let fitting_total = |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
-        let mut capacities = available.iter().zip(self.spare).enumerate();
-        if capacities.any(|(resource, (available, allowed_waste))| available.saturating_sub(fitting_total(resource)) > *allowed_waste) {
+        let fitting_total =
+            |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
+        let mut capacities = available.iter().zip(self.allowed_waste).enumerate();
+        if capacities.any(|(resource, (available, allowed_waste))| {
+            available.saturating_sub(fitting_total(resource)) > *allowed_waste
+        }) {
             return;
         }
-        let with_next = self.without(&available, next);
+        let with_next = self.subtract_item(&available, next);
         self.extend(contents | 1 << next, next + 1, with_next, meter);
         // Skip identical items too, since choosing one of them instead would be symmetric.
         let is_identical = |&item: &usize| self.search.items[item] == self.search.items[next];
-        let after = (next + 1..self.search.items.len()).find(|item| !is_identical(item)).unwrap_or(self.search.items.len());
+        let after =
+            (next + 1..self.search.items.len()).find(|item| !is_identical(item)).unwrap_or(self.search.items.len());
         self.extend(contents, after, available, meter);
     }
 
@@ -228,19 +244,24 @@ impl OpenBin<'_> {
         self.search.items[item].iter().zip(available).all(|(demand, available)| demand <= available)
     }
 
-    /*>>subtract_item*/ fn without(&self, available: &[u64], item: usize) -> Vec<u64> {
+    fn subtract_item(&self, available: &[u64], item: usize) -> Vec<u64> {
         available.iter().zip(&self.search.items[item]).map(|(available, demand)| available - demand).collect()
     }
 
     /// Returns whether a remaining item could be added, or could replace a different item that is no larger in any resource.
     fn is_dominated(&self, contents: Set, available: &[u64]) -> bool {
-        let unpacked = self.left & !contents;
+        let unpacked = self.remaining & !contents;
         set_bits(unpacked).any(|item| self.fits(item, available))
             || set_bits(contents).any(|removed| {
                 set_bits(unpacked & self.search.dominators[removed]).any(|larger| {
                     let larger = &self.search.items[larger];
                     let removed = &self.search.items[removed];
-                    larger != removed && larger.iter().zip(removed).zip(available).all(|((larger, removed), available)| larger - removed <= *available)
+                    larger != removed
+                        && larger
+                            .iter()
+                            .zip(removed)
+                            .zip(available)
+                            .all(|((larger, removed), available)| larger - removed <= *available)
                 })
             })
     }

@@ -10,7 +10,7 @@ mod random;
 use naive::Naive;
 use proptest::prelude::{any, prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
-use random::{Shape, World};
+use random::{ActionGenerator, Shape};
 use switchyard_algorithms::kube::{
     NodeVerdict, Outcome, PodTemplate, Profile, Sampling, Scheduler, Search, Status, Tie,
 };
@@ -32,7 +32,7 @@ proptest! {
         shape in proptest::sample::select(vec![Shape::Resources, Shape::Nodes, Shape::All]),
         tie in proptest::sample::select(vec![Tie::First, Tie::Random { seed: 7 }]),
     ) {
-        let mut generator = World::new(seed, shape);
+        let mut generator = ActionGenerator::new(seed, shape);
         let mut by_index = scheduler(Search::Index, tie, Sampling::All);
         let mut by_scan = scheduler(Search::Scan, tie, Sampling::All);
         for step in 0..200 {
@@ -44,7 +44,7 @@ proptest! {
 
     #[test]
     fn filling_places_pods_as_a_series_of_decisions_does(seed in any::<u64>()) {
-        let mut generator = World::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Scan, Tie::First, Sampling::All);
         for step in 0..60 {
             let action = generator.step();
@@ -64,7 +64,7 @@ proptest! {
     #[test]
     fn funnel_matches_its_decision_and_survives_later_changes(seed in any::<u64>(), percent in 0..120_u8) {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
-        let mut generator = World::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, sampling);
         let mut funnels = Vec::new();
         for _ in 0..120 {
@@ -96,7 +96,7 @@ proptest! {
 
     #[test]
     fn filters_agree_with_the_naive_implementation(seed in any::<u64>()) {
-        let mut generator = World::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, Shape::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..120 {
             let action = generator.step();
@@ -123,7 +123,7 @@ proptest! {
 
     #[test]
     fn preemption_evicts_only_necessary_victims(seed in any::<u64>(), shape in proptest::sample::select(vec![Shape::Resources, Shape::All])) {
-        let mut generator = World::new(seed, shape);
+        let mut generator = ActionGenerator::new(seed, shape);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..80 {
             let action = generator.step();

@@ -56,12 +56,12 @@ struct Gaps {
 }
 
 /// Fixed-point subdivisions of a microsecond: the most for which [`LONGEST`] still fits in 63 bits.
-/*>>TICKS_PER_MICRO*/ const PARTS: u64 = 1_024;
+const TICKS_PER_MICRO: u64 = 1_024;
 
 impl Gaps {
     /// Creates a sampler whose gaps average `mean` microseconds.
-    /*>>with_mean*/ fn of_mean(mean: f64) -> Self {
-        Self { mean: mean * PARTS as f64, carry: 0, tables: Ziggurat::tables() }
+    fn with_mean(mean: f64) -> Self {
+        Self { mean: mean * TICKS_PER_MICRO as f64, carry: 0, tables: Ziggurat::tables() }
     }
 
     /// Returns `now` plus one random gap, or [`Time::NEVER`] if that is beyond [`LONGEST`].
@@ -69,8 +69,8 @@ impl Gaps {
     fn after(&mut self, now: Time, rng: &mut Rng) -> Time {
         // The carry is an integer, so the next draw does not have to wait for floating-point rounding.
         let gap = (self.mean * self.tables.exponential(rng) + 0.5) as i64 as u64 + self.carry;
-        self.carry = gap % PARTS;
-        clamp_to_longest(now.0.saturating_add(gap / PARTS))
+        self.carry = gap % TICKS_PER_MICRO;
+        clamp_to_longest(now.0.saturating_add(gap / TICKS_PER_MICRO))
     }
 }
 
@@ -81,15 +81,18 @@ impl ArrivalSampler {
     /// Returns an error if [`Arrivals::check`] fails.
     pub fn new(arrivals: &Arrivals) -> Result<Self, String> {
         arrivals.check().map_err(|(_, message)| message)?;
-        let gaps_with_rate = |rate: f64| Gaps::of_mean(SECOND as f64 / rate);
-        let gaps_with_mean = |mean: Duration| Gaps::of_mean(mean.0 as f64);
+        let gaps_with_rate = |rate: f64| Gaps::with_mean(SECOND as f64 / rate);
+        let gaps_with_mean = |mean: Duration| Gaps::with_mean(mean.0 as f64);
         Ok(Self(match *arrivals {
             Arrivals::Poisson { rate } => Process::Poisson(gaps_with_rate(rate)),
             Arrivals::Deterministic { every } => Process::Deterministic { every },
             Arrivals::Uniform { low, high } => Process::Uniform { low: low.0, span: high.0 - low.0 + 1 },
-            Arrivals::Bursty { rate, on, off } => {
-                Process::Bursty { gaps: gaps_with_rate(rate), on: gaps_with_mean(on), off: gaps_with_mean(off), burst_end: None }
-            }
+            Arrivals::Bursty { rate, on, off } => Process::Bursty {
+                gaps: gaps_with_rate(rate),
+                on: gaps_with_mean(on),
+                off: gaps_with_mean(off),
+                burst_end: None,
+            },
             Arrivals::Diurnal { rate, swing, period } => {
                 Process::Diurnal { gaps: gaps_with_rate(rate * (1.0 + swing)), swing, period }
             }
@@ -283,7 +286,8 @@ mod tests {
     #[test]
     fn bursts_leave_silences() {
         let observed = arrivals(&kinds()[3], 20_000);
-        let long_gaps = observed.windows(2).filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1)).count() as f64;
+        let long_gaps =
+            observed.windows(2).filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1)).count() as f64;
         // A cycle of on and off takes 4 s, and a silence longer than 1 s ends about e^(-1/3) of them.
         assert!((long_gaps / (20_000.0 / 4.0 * 0.72) - 1.0).abs() < 0.1, "{long_gaps}");
     }
@@ -336,7 +340,10 @@ mod tests {
                 Arrivals::Bursty { rate: 1e-6, on: one_second, off: one_second },
                 "a mean burst has 0.000001 tasks (rate × on): expected at least 0.001",
             ),
-            (Arrivals::Diurnal { rate: 1.0, swing: 1.5, period: one_second }, "swing is 1.5: expected a number from 0 to 1"),
+            (
+                Arrivals::Diurnal { rate: 1.0, swing: 1.5, period: one_second },
+                "swing is 1.5: expected a number from 0 to 1",
+            ),
             (
                 Arrivals::Diurnal { rate: 1e6, swing: 1.0, period: Duration(LONGEST) },
                 "a period has 9000000000000000 tasks (rate × period): expected at most 10000000000",

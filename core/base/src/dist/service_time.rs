@@ -149,7 +149,9 @@ impl Quantiles {
         points.order_by(|[score, _], [other_score, _]| score.total_cmp(other_score));
         let inner = points.iter().filter(|[score, _]| score.is_finite());
         let knots: Vec<_> = inner.map(|&[score, time]| [score, libm::log(time.max(1.0))]).collect();
-        if knots.len() < 2 || !points.is_sorted_by(|[score, time], [next_score, next_time]| score < next_score && time <= next_time) {
+        if knots.len() < 2
+            || !points.is_sorted_by(|[score, time], [next_score, next_time]| score < next_score && time <= next_time)
+        {
             return Err(("", "expected 2 percentiles or more, and none below an earlier one".to_owned()));
         }
         let bound = |key, otherwise| times.get(key).map_or(otherwise, |time: &Duration| time.0 as f64);

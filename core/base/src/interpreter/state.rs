@@ -155,9 +155,9 @@ impl Edit {
 /// Returns the FNV-1a hash of each prefix of `path`, starting with the empty prefix.
 fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = CellHash> {
     // The tags lie outside the range of a byte, so they cannot be mistaken for part of a name.
-const INDEX_TAG: u64 = 256;
-const NAME_TAG: u64 = 257;
-let longer = path.iter().scan(FNV_START, |hash, key| {
+    const INDEX_TAG: u64 = 256;
+    const NAME_TAG: u64 = 257;
+    let longer = path.iter().scan(FNV_START, |hash, key| {
         *hash = match key {
             Key::Index(index) => fnv(fnv(*hash, INDEX_TAG), *index as u64),
             Key::Name(name) => name.bytes().map(u64::from).fold(fnv(*hash, NAME_TAG), fnv),

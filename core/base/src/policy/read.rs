@@ -28,7 +28,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
             return Err(E::custom("a script needs its source: {script: {source: ...}}"));
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
-        let abbreviated = || Policy::new(F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?.1);
+        let abbreviated =
+            || Policy::new(F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?.1);
         Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
             let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let did_you_mean = suggestion::<F>(key, &valid_keys);
@@ -39,7 +40,11 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
                     F::NAME
                 ));
             }
-            E::custom(format!("there is no {} policy {key:?}: expected one of {}{did_you_mean}", F::NAME, valid_keys.join(", ")))
+            E::custom(format!(
+                "there is no {} policy {key:?}: expected one of {}{did_you_mean}",
+                F::NAME,
+                valid_keys.join(", ")
+            ))
         })
     }
 

@@ -229,7 +229,7 @@ last:
 ";
 
     /// Asserts that the fast path agrees with the full parser. Returns `false` if the fast path gives up.
-    /*>>check_fast_path*/ fn is_read_alike(text: &str) -> bool {
+    fn check_fast_path(text: &str) -> bool {
         let Some(fast) = block_documents(text) else { return false };
         assert_eq!(format!("Ok({fast:?})"), format!("{:?}", documents(text)), "{text:?}");
         true
@@ -237,8 +237,8 @@ last:
 
     #[test]
     fn values_and_positions_match_the_full_parser() {
-        assert!(is_read_alike(SAMPLE));
-        assert!(is_read_alike(&SAMPLE.replace('\n', "\r\n")));
+        assert!(check_fast_path(SAMPLE));
+        assert!(check_fast_path(&SAMPLE.replace('\n', "\r\n")));
         let pieces: Vec<_> =
             "; ;  ;\n;\n  ;\r;\t;-;- ;:;: ;#; #;';\";\\;|;>+;&a ;*a;!!str ;? ;[;];{;,;é;\0;b: 1;---;...;<<"
                 .split(';')
@@ -252,7 +252,7 @@ last:
                 let to = text.floor_char_boundary(from + (rng.below(3) * rng.below(8)) as usize);
                 text.replace_range(from..to, pieces[rng.below(pieces.len() as u64) as usize]);
             }
-            accepted += usize::from(is_read_alike(&text));
+            accepted += usize::from(check_fast_path(&text));
         }
         assert!(accepted > 300, "{accepted}");
     }
@@ -261,8 +261,8 @@ last:
     fn fast_path_gives_up_at_limits() {
         let too_deep: String = (0..=DEPTH_MAX as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
         let too_many_keys: String = (0..=KEYS_MAX).map(|key| format!("{key}:\n")).collect();
-        assert!(!is_read_alike(&too_deep));
-        assert!(!is_read_alike(&too_many_keys));
-        assert!(!is_read_alike("a: 1\na: 2"));
+        assert!(!check_fast_path(&too_deep));
+        assert!(!check_fast_path(&too_many_keys));
+        assert!(!check_fast_path("a: 1\na: 2"));
     }
 }

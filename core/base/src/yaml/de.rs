@@ -346,7 +346,12 @@ impl de::Error for ReadError {
 }
 
 pub(super) fn unknown_message(noun: &str, word: &str, valid_names: &[&str]) -> String {
-    format!("there is no {noun} {:?}: expected one of {}{}", short(word), valid_names.join(", "), hint(word, valid_names))
+    format!(
+        "there is no {noun} {:?}: expected one of {}{}",
+        short(word),
+        valid_names.join(", "),
+        hint(word, valid_names)
+    )
 }
 
 fn unexpected<'n>(node: &'n Node) -> Unexpected<'n> {

@@ -45,7 +45,7 @@ impl Admission {
         pod.add_default_spread();
         unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
         let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
-        let mut hold_reason = denial.map(sentence).or(pod.external_hold(scheduler.cluster()));
+        let mut hold_reason = denial.map(denial_sentence).or(pod.external_hold(scheduler.cluster()));
         for claim in &spec.claims {
             hold_reason = hold_reason.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
@@ -112,13 +112,13 @@ impl Admission {
     }
 }
 
-/*>>denial_sentence*/ fn sentence(denial: Denial) -> Sentence {
+fn denial_sentence(denial: Denial) -> Sentence {
     match denial {
         Denial::NoSuchClass { kind, name } => not_created().with_detail(Detail::NoSuchClass, &[&kind, &name]),
-        Denial::AboveLimit { who: subject, request, limit } => {
+        Denial::AboveLimit { subject, request, limit } => {
             not_created().with_detail(Detail::AboveLimit, &[&subject, &request, &limit])
         }
-        Denial::LimitRange { range, who: subject, bound, what: requirement } => {
+        Denial::LimitRange { range, subject, bound, detail: requirement } => {
             let detail = match bound {
                 LimitBound::Min => Detail::BelowMinimum,
                 LimitBound::Max => Detail::AboveMaximum,

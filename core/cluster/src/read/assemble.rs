@@ -18,7 +18,7 @@ use switchyard_import::kubernetes::admission::PodStage;
 use switchyard_import::kubernetes::object::{Key, Object};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
-    annotation, condition, is_condition_true, number_at, own_labels, text_at, timestamp_at, to_read_error,
+    annotation, condition, is_condition_true, metadata_labels, number_at, text_at, timestamp_at, to_read_error,
 };
 
 /// Maximum number of nodes: four times what Kubernetes supports.
@@ -115,10 +115,10 @@ impl Assembly {
                     snapshot.protected_nodes.push(id);
                 }
             }
-            "Namespace" => set_namespace(&mut snapshot.scheduler, object.name()?, own_labels(node)?),
+            "Namespace" => set_namespace(&mut snapshot.scheduler, object.name()?, metadata_labels(node)?),
             "ReplicaSet" if object.owner()?.is_some() => self.parents.extend(Some(object.key()?).zip(object.owner()?)),
             "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController" => {
-                self.owners.insert(object.key()?, Owner::of(object)?);
+                self.owners.insert(object.key()?, Owner::from_object(object)?);
             }
             "PodDisruptionBudget" => snapshot.budgets.push(rules::budget(object)?),
             "ResourceQuota" if quota::has_unknown_scopes(node) => self.scoped_quotas += 1,
@@ -133,8 +133,8 @@ impl Assembly {
         if object.kind != "Pod" || matches!(text_at(node, &["status", "phase"]), Some("Succeeded" | "Failed")) {
             return Ok(());
         }
-        let Some(spec) = Spec::of(object)? else { return Ok(()) };
-        let mut pod = self.existing(&spec, node)?;
+        let Some(spec) = Spec::from_object(object)? else { return Ok(()) };
+        let mut pod = self.read_existing_pod(&spec, node)?;
         let node_name = spec.pod.node_name.clone();
         let is_unsubmitted = spec.is_unsubmitted();
         let model = ModelPod { spec, is_edited: number_at(node, &["metadata", "generation"]) > Some(1) };
@@ -144,7 +144,9 @@ impl Assembly {
             None => Owner::default().replacement_spec(&model, None),
         };
         // The cause that keeps a pod from being ready may also affect its replacement.
-        replacement.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)));
+        replacement
+            .unchecked
+            .extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", replacement.name)));
         pod.replacement = Some(Arc::new(self.admit(replacement, PodStage::New)?));
         match node_name.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(node_id)) => {
@@ -170,7 +172,7 @@ impl Assembly {
     }
 
     /// Builds an existing pod from its spec and its status.
-    /*>>read_existing_pod*/ fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
+    fn read_existing_pod(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
         let mut resized = spec.clone();
         // Clearing the node name lets replicas on different nodes share one admission result.
         resized.pod.node_name = None;
@@ -183,7 +185,9 @@ impl Assembly {
             phase: phase(node),
             created: timestamp_at(node, &["metadata", "creationTimestamp"]),
             nominated_node: text_at(node, &["status", "nominatedNodeName"]).and_then(|name| cluster.node_named(name)),
-            message: condition(node, "PodScheduled").and_then(|scheduled| text_at(scheduled, &["message"])).map(str::to_owned),
+            message: condition(node, "PodScheduled")
+                .and_then(|scheduled| text_at(scheduled, &["message"]))
+                .map(str::to_owned),
             ..pod
         })
     }

@@ -50,7 +50,8 @@ impl PodDraft<'_> {
             optional: true,
             ..SpreadConstraint::default()
         };
-        let spread_by = |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
+        let spread_by =
+            |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
         self.template.spread = vec![spread_by(HOSTNAME, DEFAULT_NODE_SKEW), spread_by(ZONES[0], DEFAULT_ZONE_SKEW)];
     }
 

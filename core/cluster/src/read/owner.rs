@@ -3,7 +3,7 @@
 //! An existing pod includes what webhooks add to the template, so it is a better model for new pods, provided that it was created from the current template.
 
 use super::pod::Spec;
-use super::rules::count;
+use super::rules::int_or_percent;
 use super::storage::{Claim, MountedClaim, Storage};
 use crate::budget::IntOrPercent;
 use crate::pod::{PER_POD_LABELS, REVISION_LABEL, UpdateStrategy};
@@ -46,22 +46,28 @@ pub struct Owner {
 }
 
 impl Owner {
-    /*>>from_object*/ pub fn of(object: &Object) -> Result<Self, ReadError> {
+    pub fn from_object(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let name = object.name()?;
         let claim = |template: &Node| {
-            Ok((format!("{}-{name}-", text_at(template, &["metadata", "name"]).unwrap_or_default()), Claim::template(template)?))
+            Ok((
+                format!("{}-{name}-", text_at(template, &["metadata", "name"]).unwrap_or_default()),
+                Claim::template(template)?,
+            ))
         };
         let failure = condition(node, "ReplicaFailure");
-        let failure = failure.filter(|condition| is_condition_true(condition) && text_at(condition, &["reason"]) != Some("FailedDelete"));
+        let failure = failure.filter(|condition| {
+            is_condition_true(condition) && text_at(condition, &["reason"]) != Some("FailedDelete")
+        });
         Ok(Self {
-            template: Spec::of(object)?,
+            template: Spec::from_object(object)?,
             replicas: read(node, "spec", |spec| read(spec, "replicas", |value| whole_number(value, i32::MAX as u32)))?
                 .flatten(),
             update_strategy: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
             is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
             first_ordinal: number_at(node, &["spec", "ordinals", "start"]).unwrap_or(0),
-            failure_message: failure.map(|condition| text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
+            failure_message: failure
+                .map(|condition| text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()),
             claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?.unwrap_or_default(),
             partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"]).unwrap_or(0),
             progress: progress(object),
@@ -70,11 +76,11 @@ impl Owner {
 
     /// Returns the spec of the pod that is created to replace `pod`.
     pub fn replacement_spec(&self, pod: &ModelPod, ordinal: Option<u32>) -> Spec {
-        let keeps_revision =
-            matches!(self.progress, Progress::Rolling { .. }) || ordinal.is_some_and(|ordinal| ordinal < self.partition);
+        let keeps_revision = matches!(self.progress, Progress::Rolling { .. })
+            || ordinal.is_some_and(|ordinal| ordinal < self.partition);
         match &self.template {
             Some(template) if !keeps_revision && !self.is_current(pod) => {
-                let mut spec = self.with_claims(revised(template, Some(&pod.spec)), ordinal);
+                let mut spec = self.with_claims(new_revision_spec(template, Some(&pod.spec)), ordinal);
                 let identity_labels =
                     pod.spec.pod.template.labels.iter().filter(|(key, _)| PER_POD_LABELS[..2].contains(&key.as_str()));
                 spec.pod.template.labels.extend(identity_labels.map(|(key, value)| (key.clone(), value.clone())));
@@ -87,12 +93,16 @@ impl Owner {
     /// Returns the spec of one additional replica, or `None` if there is neither a template nor an existing pod.
     pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
         let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
-            return Some(self.with_claims(revised(self.template.as_ref()?, newest.map(|model| &model.spec)), ordinal));
+            return Some(
+                self.with_claims(new_revision_spec(self.template.as_ref()?, newest.map(|model| &model.spec)), ordinal),
+            );
         };
         let mut spec = self.copy(pod);
         if ordinal.is_some() {
             let shared = self.template.as_ref().map_or(&[][..], |template| &template.claims);
-            spec.claims.retain(|claim| claim.is_ephemeral || shared.iter().any(|shared_claim| shared_claim.name == claim.name));
+            spec.claims.retain(|claim| {
+                claim.is_ephemeral || shared.iter().any(|shared_claim| shared_claim.name == claim.name)
+            });
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
@@ -102,7 +112,7 @@ impl Owner {
     }
 
     /// Returns whether a claim left by an earlier pod exists for `ordinal`.
-    /*>>has_retained_claim*/ pub fn has_kept_claim(&self, storage: &Storage, namespace: &str, ordinal: u32) -> bool {
+    pub fn has_retained_claim(&self, storage: &Storage, namespace: &str, ordinal: u32) -> bool {
         self.claims.iter().any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
     }
 
@@ -140,13 +150,14 @@ pub struct ModelPod {
 }
 
 /// Returns the spec for a template revision that has no pod yet. Containers found only in the `older` pod are recorded as unchecked, because a webhook may inject them again.
-/*>>new_revision_spec*/ fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
+fn new_revision_spec(template: &Spec, older: Option<&Spec>) -> Spec {
     let mut spec = template.clone();
     if spec.owner_kind == "Deployment" {
         spec.pod.template.labels.insert(REVISION_LABEL.to_owned(), "next".to_owned());
     }
     let containers = older.into_iter().flat_map(|older| &older.pod.amounts.containers);
-    let added = containers.filter(|container| template.pod.amounts.containers.iter().all(|declared| declared.name != container.name));
+    let added = containers
+        .filter(|container| template.pod.amounts.containers.iter().all(|declared| declared.name != container.name));
     spec.unchecked.extend(added.map(|container| format!("MutatingWebhook ({})", container.name)));
     spec
 }
@@ -156,7 +167,9 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
         return Ok(UpdateStrategy::Rolling { surge: IntOrPercent::Pods(0), unavailable: IntOrPercent::Percent(100) });
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
-    let bound = |key| at(node, &["rollingUpdate", key]).map(|value| count(value).unwrap_or(IntOrPercent::Percent(100)));
+    let bound = |key| {
+        at(node, &["rollingUpdate", key]).map(|value| int_or_percent(value).unwrap_or(IntOrPercent::Percent(100)))
+    };
     let [surge, unavailable] =
         ["maxSurge", "maxUnavailable"].map(|key| bound(key).unwrap_or(IntOrPercent::Percent(25)));
     Ok(UpdateStrategy::Rolling { surge, unavailable })

@@ -41,7 +41,7 @@ pub struct Spec {
 
 impl Spec {
     /// Reads the spec of a Pod, or the pod template of a workload. Returns `None` for other objects.
-    /*>>from_object*/ pub fn of(object: &Object) -> Result<Option<Self>, ReadError> {
+    pub fn from_object(object: &Object) -> Result<Option<Self>, ReadError> {
         if object.kind == "Pod" {
             let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
             return Self::read(object, object.node, owner).map(Some);
@@ -60,7 +60,10 @@ impl Spec {
         required(node, "spec", |spec| {
             let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
-                claims: read_list(spec, "volumes", |volume| MountedClaim::of(&name, volume))?.into_iter().flatten().collect(),
+                claims: read_list(spec, "volumes", |volume| MountedClaim::from_volume(&name, volume))?
+                    .into_iter()
+                    .flatten()
+                    .collect(),
                 scheduling_gate: list_at(spec, &["schedulingGates"])
                     .iter()
                     .find_map(|gate| text_at(gate, &["name"]))

@@ -66,7 +66,7 @@ pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
     let mut documents = Vec::new();
     let remaining = Cell::new(VALUES_MAX);
     while parser.end().is_err() {
-        documents.push(Pruned { shape: OBJECT, left: &remaining }.deserialize(&mut parser).ok()?);
+        documents.push(Pruned { shape: OBJECT, remaining: &remaining }.deserialize(&mut parser).ok()?);
     }
     Some(documents)
 }
@@ -75,7 +75,7 @@ pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
 #[derive(Clone, Copy)]
 struct Pruned<'c> {
     shape: Shape,
-    /*>>remaining*/ left: &'c Cell<u32>,
+    remaining: &'c Cell<u32>,
 }
 
 impl<'a> DeserializeSeed<'a> for Pruned<'_> {
@@ -88,7 +88,11 @@ impl<'a> DeserializeSeed<'a> for Pruned<'_> {
 
 impl Pruned<'_> {
     fn count<E: Error>(self) -> Result<(), E> {
-        self.left.get().checked_sub(1).map(|remaining| self.left.set(remaining)).ok_or_else(|| E::custom(VALUES_MAX))
+        self.remaining
+            .get()
+            .checked_sub(1)
+            .map(|remaining| self.remaining.set(remaining))
+            .ok_or_else(|| E::custom(VALUES_MAX))
     }
 }
 

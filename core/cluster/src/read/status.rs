@@ -26,7 +26,8 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
         let selects =
             |index: &usize| budgets[*index].selector.as_ref().is_some_and(|selector| selector.matches(labels));
         let in_namespace = by_namespace.get(pod.namespace()).into_iter().flatten().copied();
-        let selecting: &Vec<usize> = by_template.entry(pod.template).or_insert_with(|| in_namespace.filter(selects).collect());
+        let selecting: &Vec<usize> =
+            by_template.entry(pod.template).or_insert_with(|| in_namespace.filter(selects).collect());
         pod.budgets.clone_from(selecting);
     };
     for pod in pods {
@@ -45,7 +46,9 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
     for (pod, index) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |index| (pod, *index))) {
         let budget = &mut budgets[index];
         budget.healthy_pods += i64::from(pod.phase == Phase::Ready);
-        if let Some(workload) = pod.workload.filter(|workload| counted.insert((index, *workload))).map(|workload| &workloads[workload]) {
+        if let Some(workload) =
+            pod.workload.filter(|workload| counted.insert((index, *workload))).map(|workload| &workloads[workload])
+        {
             budget.expected_pods = budget.expected_pods.saturating_add(workload.replicas as usize);
             if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
                 budget.unscalable_workload = Some(workload.name.clone());

@@ -42,10 +42,11 @@ impl Storage {
     pub fn add_object(&mut self, object: &Object) -> Result<(), ReadError> {
         match object.kind.as_str() {
             "PersistentVolumeClaim" => {
-                self.claims.insert(format!("{}/{}", object.namespace()?, object.name()?), Claim::of(object.node)?);
+                self.claims
+                    .insert(format!("{}/{}", object.namespace()?, object.name()?), Claim::from_yaml(object.node)?);
             }
-            "PersistentVolume" => drop(self.volumes.insert(object.name()?, Volume::of(object.node)?)),
-            "StorageClass" => self.classes.push(StorageClass::of(object)?),
+            "PersistentVolume" => drop(self.volumes.insert(object.name()?, Volume::from_yaml(object.node)?)),
+            "StorageClass" => self.classes.push(StorageClass::from_object(object)?),
             _ => {}
         }
         Ok(())
@@ -77,9 +78,9 @@ impl Storage {
         };
         if existing.is_none() {
             pod.charge_claim(self.class_of(&claim), claim.size);
-        } else if claim.has_only("ReadWriteOncePod") {
+        } else if claim.has_only_mode("ReadWriteOncePod") {
             self.exclude_others(pod, name);
-        } else if mounted.template.is_none() && (claim.has_only("ReadWriteOnce") || claim.volume.is_empty()) {
+        } else if mounted.template.is_none() && (claim.has_only_mode("ReadWriteOnce") || claim.volume.is_empty()) {
             pod.facts.unchecked_if_shared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
         }
         match self.volumes.get(&claim.volume) {
@@ -88,7 +89,8 @@ impl Storage {
             _ if !claim.is_bound => Some(unbound().with_detail(Detail::VolumeNotBound, &[&claim.volume])),
             Some(volume) => {
                 for terms in [volume.affinity.clone(), volume.zones.clone()].into_iter().flatten() {
-                    let binding = ClaimBinding::Volume { name: claim.volume.clone(), terms: node::format_terms(&terms) };
+                    let binding =
+                        ClaimBinding::Volume { name: claim.volume.clone(), terms: node::format_terms(&terms) };
                     self.confine(cluster, pod, (name, binding), vec![(terms, UNLIMITED)]);
                 }
                 None
@@ -189,7 +191,7 @@ impl Storage {
             && let (Some((_, only_node)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()
             && volume_count(&source, only_node) == UNLIMITED
-            && volume_count(&source, &node::twin(only_node)) == 0
+            && volume_count(&source, &node::healthy_copy(only_node)) == 0
         {
             pod.template.node_name = Some(only_node.name.clone());
             return pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: None });

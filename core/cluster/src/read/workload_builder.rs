@@ -61,7 +61,7 @@ impl WorkloadBuilder {
                 ordinal: is_stateful.then_some(ordinal),
                 ..pod
             });
-            if !owner.has_kept_claim(&snapshot.admission.storage, &key.namespace, ordinal) {
+            if !owner.has_retained_claim(&snapshot.admission.storage, &key.namespace, ordinal) {
                 break;
             }
         }
@@ -76,7 +76,14 @@ impl WorkloadBuilder {
         };
         let replicas = owner.replicas.unwrap_or(self.pod_count.max(u32::from(owner.template.is_some())));
         let is_ordered = is_stateful && !owner.is_parallel;
-        Ok(Workload { name, replicas, next_pod: future_pods.remove(0), later_pods: future_pods, update_strategy, is_ordered })
+        Ok(Workload {
+            name,
+            replicas,
+            next_pod: future_pods.remove(0),
+            later_pods: future_pods,
+            update_strategy,
+            is_ordered,
+        })
     }
 }
 

@@ -1,6 +1,6 @@
 //! The remedy of last resort for a pending pod: adding a node.
 
-use super::{Remedy, TRIALS_MAX, Trial, at_least};
+use super::{Remedy, TRIALS_MAX, Trial, format_rounded_up};
 use crate::filter::{Gate, Verdict};
 use crate::node;
 use crate::pod::{Controller, Pod};
@@ -24,12 +24,16 @@ impl<'a> Trial<'a> {
                 }
                 Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
                 Reason::Untolerated { key, .. } => !node::is_condition(&node::taint(key, Effect::NoSchedule)),
-                _ => matches!(Gate::of(rejection), Gate::Labels | Gate::Volume),
+                _ => matches!(Gate::from_rejection(rejection), Gate::Labels | Gate::Volume),
             });
             !copy_would_reject && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
         };
-        let mut models: Vec<_> =
-            self.verdicts.iter().filter(is_new_kind).map(|verdict| (verdict.node, self.needed_on(verdict.node))).collect();
+        let mut models: Vec<_> = self
+            .verdicts
+            .iter()
+            .filter(is_new_kind)
+            .map(|verdict| (verdict.node, self.needed_on(verdict.node)))
+            .collect();
         let is_too_small = |(id, needed): &(NodeId, Quantities)| {
             needed.iter().any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
         };
@@ -38,13 +42,17 @@ impl<'a> Trial<'a> {
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
             (u64::from(is_too_small(model)) << 63 | size(CPU), (size(MEMORY) >> 22) as u32)
         });
-        let model = models.iter().take(TRIALS_MAX).find(|(id, needed)| self.fits_on_twin(*id, needed).is_some())?;
+        let model = models.iter().take(TRIALS_MAX).find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
         let model_node = snapshot.node(model.0);
         let sizes: Vec<String> =
-            model.1.iter().map(|(name, needed)| format!("{} {name}", at_least(name, *needed))).collect();
+            model.1.iter().map(|(name, needed)| format!("{} {name}", format_rounded_up(name, *needed))).collect();
         let change = if is_too_small(model) { Phrase::AddLargerNode } else { Phrase::AddNode };
         let labels: Vec<&str> = node::pool(model_node).into_iter().chain(node::zone(model_node)).collect();
-        let description = if labels.is_empty() { model_node.name.clone() } else { format!("{} ({})", model_node.name, labels.join(", ")) };
+        let description = if labels.is_empty() {
+            model_node.name.clone()
+        } else {
+            format!("{} ({})", model_node.name, labels.join(", "))
+        };
         let effect = if sizes.is_empty() { Phrase::TouchesNothing } else { Phrase::NodeNeeds };
         Some(Remedy { change: change.with(&[&description]), effect: effect.with(&[&sizes.join(", ")]), node: None })
     }
@@ -64,9 +72,9 @@ impl<'a> Trial<'a> {
         needed
     }
 
-    /*>>fits_on_copy*/ fn fits_on_twin(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
+    fn fits_on_copy(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
         let mut scheduler = self.snapshot.scheduler.clone();
-        let mut new_node = node::twin(self.snapshot.node(model));
+        let mut new_node = node::healthy_copy(self.snapshot.node(model));
         new_node.allocatable.extend(needed.clone());
         self.snapshot.admission.add_ports_and_volumes(&mut new_node);
         let id = scheduler.add_node(new_node).ok()?;

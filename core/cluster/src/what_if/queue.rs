@@ -47,7 +47,9 @@ impl Queue {
     /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select it, or that its constraints select.
     pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
-        let selects = |subject: &PodTemplate, other: &PodTemplate| selectors(subject).any(|selector| selector.matches(&other.labels));
+        let selects = |subject: &PodTemplate, other: &PodTemplate| {
+            selectors(subject).any(|selector| selector.matches(&other.labels))
+        };
         for template in cluster.related_templates(changed) {
             let pod = cluster.pod_template(template);
             if self.parked.contains(&template) && (selects(pod, changed) || selects(changed, pod)) {
@@ -72,13 +74,19 @@ impl Queue {
     /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints, because their domains change.
     pub fn on_taints(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
-            pod.spread.iter().any(|constraint| constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor)
+            pod.spread
+                .iter()
+                .any(|constraint| constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor)
         });
     }
 
     fn wake(&mut self, cluster: &Cluster, may_fit: &dyn Fn(TemplateId, &PodTemplate) -> bool) {
-        let woken: Vec<TemplateId> =
-            self.parked.iter().copied().filter(|template| may_fit(*template, cluster.pod_template(*template))).collect();
+        let woken: Vec<TemplateId> = self
+            .parked
+            .iter()
+            .copied()
+            .filter(|template| may_fit(*template, cluster.pod_template(*template)))
+            .collect();
         woken.into_iter().for_each(|template| self.unpark(cluster, template));
     }
 
@@ -96,6 +104,10 @@ impl Queue {
 
 /// Returns the pod selectors of `pod`'s required spread, affinity and anti-affinity constraints.
 fn selectors(pod: &PodTemplate) -> impl Iterator<Item = &Selector> {
-    let spreads = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
-    spreads.map(|constraint| &constraint.selector).chain(pod.affinity.iter().chain(&pod.anti_affinity).map(|constraint| &constraint.selector)).flatten()
+    let spreads =
+        pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    spreads
+        .map(|constraint| &constraint.selector)
+        .chain(pod.affinity.iter().chain(&pod.anti_affinity).map(|constraint| &constraint.selector))
+        .flatten()
 }

@@ -46,7 +46,7 @@ struct TrackedPod {
     /// The index of the replacement that the controller creates once this pod is gone.
     successor: Option<usize>,
     /// Whether the pod's node is unreachable, so that no kubelet starts the pod or confirms its termination.
-    /*>>is_unreachable*/ is_cut_off: bool,
+    is_unreachable: bool,
 }
 
 pub struct Run<'a> {
@@ -101,7 +101,7 @@ impl<'a> Run<'a> {
             queue: Queue::default(),
             moves: Vec::new(),
             setbacks: Vec::new(),
-            availability: Availability::of(snapshot),
+            availability: Availability::from_snapshot(snapshot),
         };
         for pod in &snapshot.pods {
             let pod_index = run.track(pod.clone());
@@ -115,7 +115,7 @@ impl<'a> Run<'a> {
     }
 
     fn track(&mut self, pod: Pod) -> usize {
-        self.pods.push(TrackedPod { pod, from: None, note: None, gone_at: 0, successor: None, is_cut_off: false });
+        self.pods.push(TrackedPod { pod, from: None, note: None, gone_at: 0, successor: None, is_unreachable: false });
         let pod_index = self.pods.len() - 1;
         if self.pods[pod_index].pod.phase != Phase::Terminating {
             self.note_readiness(pod_index);
@@ -135,7 +135,7 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the pod that has to be ready before `pod` is created.
-    /*>>unready_predecessor*/ fn ahead_of(&self, pod: &Pod) -> Option<&Pod> {
+    fn unready_predecessor(&self, pod: &Pod) -> Option<&Pod> {
         let (ordinal, pod_index) = self.unready[pod.workload?].first_key_value()?;
         (Some(*ordinal) < pod.ordinal).then(|| &self.pods[*pod_index].pod)
     }
@@ -159,7 +159,9 @@ impl<'a> Run<'a> {
 
     fn on_event(&mut self, event: Event) {
         match event {
-            Event::Ready(pod_index) if self.pods[pod_index].pod.phase == Phase::Pending => self.set_phase(pod_index, Phase::Ready),
+            Event::Ready(pod_index) if self.pods[pod_index].pod.phase == Phase::Pending => {
+                self.set_phase(pod_index, Phase::Ready)
+            }
             Event::Ready(_) => {}
             Event::Expired(pod_index) => self.replace(pod_index, None),
             Event::Restarted(node) => self.on_restarted(node),
@@ -167,7 +169,7 @@ impl<'a> Run<'a> {
                 let tracked = &mut self.pods[pod_index];
                 quota::charge(&mut self.quotas, &tracked.pod.quota_charge, -1);
                 self.uncreated.extend(tracked.successor.take());
-                let is_confirmed = !tracked.is_cut_off;
+                let is_confirmed = !tracked.is_unreachable;
                 if let Some(bound) =
                     tracked.pod.bound_id.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
                 {
@@ -192,10 +194,10 @@ impl<'a> Run<'a> {
 
     fn evict(&mut self) {
         for eviction in self.evictions.take_due() {
-            let TrackedPod { pod, note, .. } = &mut self.pods[eviction.place];
+            let TrackedPod { pod, note, .. } = &mut self.pods[eviction.pod_index];
             if budget::allows_eviction(&self.budgets, pod) {
                 let note = note.take();
-                self.replace(eviction.place, note);
+                self.replace(eviction.pod_index, note);
             } else {
                 let budget = pod.budgets[0];
                 note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[budget].name]));
@@ -218,7 +220,7 @@ impl<'a> Run<'a> {
 
     /// Deletes a bound pod, and lets its controller replace it.
     fn replace(&mut self, pod_index: usize, note: Option<Sentence>) {
-        let TrackedPod { ref pod, is_cut_off: is_unreachable, .. } = self.pods[pod_index];
+        let TrackedPod { ref pod, is_unreachable, .. } = self.pods[pod_index];
         let bound =
             pod.bound_id.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
@@ -226,7 +228,9 @@ impl<'a> Run<'a> {
         self.delete(pod_index);
         let controller = next.controller;
         match controller {
-            Controller::None => return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::NoController.with(&[]))),
+            Controller::None => {
+                return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::NoController.with(&[])));
+            }
             Controller::Stateful if is_unreachable => {
                 return self.setbacks.push((SetbackKind::Lost, pod_index, Phrase::StatefulWaits.with(&[])));
             }
@@ -253,7 +257,7 @@ impl<'a> Run<'a> {
     fn create(&mut self) {
         for pod_index in std::mem::take(&mut self.uncreated) {
             let pod = &self.pods[pod_index].pod;
-            if self.ahead_of(pod).is_some()
+            if self.unready_predecessor(pod).is_some()
                 || pod.hold_reason.is_some()
                 || quota::refusing_quota(&self.quotas, &pod.quota_charge).is_some()
             {
@@ -307,8 +311,10 @@ impl<'a> Run<'a> {
     /// Binds a pod that starts at `start_time`. A pod that waits for preemption victims reserves its resources immediately, as a nominated pod does.
     fn bind(&mut self, pod_index: usize, node: NodeId, start_time: u64) {
         let TrackedPod { pod, from, note, .. } = &mut self.pods[pod_index];
-        let id =
-            self.scheduler.bind(pod.template, node, self.snapshot.now + start_time as i64).expect("the node has room for it");
+        let id = self
+            .scheduler
+            .bind(pod.template, node, self.snapshot.now + start_time as i64)
+            .expect("the node has room for it");
         pod.bound_id = Some(id);
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,

@@ -24,18 +24,18 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 trait Edit: Sized {
     /// Returns the object with `value` set at the key path `path`.
-    /*>>with_field*/ fn at(self, path: &[&str], value: Value) -> Self;
+    fn with_field(self, path: &[&str], value: Value) -> Self;
 
     fn spec(self, key: &str, value: Value) -> Self {
-        self.at(&["spec", key], value)
+        self.with_field(&["spec", key], value)
     }
 
     fn label(self, key: &str, value: &str) -> Self {
-        self.at(&["metadata", "labels", key], json!(value))
+        self.with_field(&["metadata", "labels", key], json!(value))
     }
 
     fn owned_by(self, kind: &str, name: &str) -> Self {
-        self.at(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
+        self.with_field(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
     }
 
     /// Makes the pod a replica of the Deployment `web`.
@@ -46,7 +46,7 @@ trait Edit: Sized {
     /// Adds an anti-affinity that keeps the pod off nodes that run a pod of `app`.
     fn avoiding(self, app: &str) -> Self {
         let term = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
-        self.at(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
+        self.with_field(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
     }
 
     fn spread_by_zone(self, app: &str) -> Self {
@@ -56,7 +56,7 @@ trait Edit: Sized {
 }
 
 impl Edit for Value {
-    fn at(mut self, path: &[&str], value: Value) -> Self {
+    fn with_field(mut self, path: &[&str], value: Value) -> Self {
         *path.iter().fold(&mut self, |object, key| &mut object[key]) = value;
         self
     }
@@ -67,7 +67,8 @@ fn object(kind: &str, name: &str) -> Value {
 }
 
 fn node(name: &str, cores: u64, gibibytes: u64) -> Value {
-    object("Node", name).at(&["status", "allocatable"], json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}))
+    object("Node", name)
+        .with_field(&["status", "allocatable"], json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}))
 }
 
 /// Builds a pod. For example, `web-1` belongs to the ReplicaSet `web` and has the label `app: web`. The pod is pending if `node_name` is empty.
@@ -108,7 +109,7 @@ fn cause(items: &[Value], name: &str) -> String {
     cluster(items).why(name).unwrap().cause.text
 }
 
-/*>>array_items*/ fn each(list: &Value) -> &[Value] {
+fn array_items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -116,6 +117,6 @@ fn example() -> Snapshot {
     Snapshot::read(&[file(EXAMPLE)]).unwrap()
 }
 
-/*>>joined_text*/ fn said(sentences: &[Sentence]) -> String {
+fn joined_text(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }

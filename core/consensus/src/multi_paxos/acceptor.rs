@@ -83,7 +83,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>, out: &mut Outbox<Self>) {
         // A ballot has only one value per instance, so a repeated `Accept` needs no write.
         let is_accepted = |offset| self.state.get(first.plus(offset)).is_some_and(|instance| instance.ballot == ballot);
-        if out.is_whole() && !(0..entries.len()).all(is_accepted) {
+        if out.keeps_all_effects() && !(0..entries.len()).all(is_accepted) {
             out.persist(Write::Accept(ballot, first, entries.clone()));
         }
         self.state.accept(ballot, first, entries);

@@ -79,7 +79,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         while let Some(run) = self.state.run(self.commit.next()).filter(|run| run.chosen) {
             self.commit = run.last;
         }
-        if out.is_whole() && first <= self.commit {
+        if out.keeps_all_effects() && first <= self.commit {
             out.apply(first, self.state.values(first, self.commit));
             if (1..=self.commit.since(self.state.base())).contains(&self.params.common.snapshot_entries) {
                 out.take_snapshot(self.commit);

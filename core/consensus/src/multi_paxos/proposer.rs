@@ -130,7 +130,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let ballot = self.state.promised;
         let commit = self.commit;
         for to in self.group.others().iter() {
-            let is_open = |instance: Instance<C>| instance.ballot == ballot && !instance.chosen && !instance.acceptors.contains(to);
+            let is_open = |instance: Instance<C>| {
+                instance.ballot == ballot && !instance.chosen && !instance.acceptors.contains(to)
+            };
             let mut first = from;
             for index in (from.0..=end.next().0).map(Index) {
                 if index > end || !self.state.get(index).is_some_and(is_open) {

@@ -1,13 +1,13 @@
 //! The parameters of Multi-Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
 use crate::table::{SESSIONS, SYNC, count_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param};
 
-/*>>DEFAULT_WINDOW*/ const WINDOW: u32 = 4_096;
+const DEFAULT_WINDOW: u32 = 4_096;
 
 /// The entry for Multi-Paxos in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
@@ -20,7 +20,14 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let window = values.integer("window") as u32;
-        replica_plan(values, AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::from_values(values) }))
+        replica_plan(
+            values,
+            AnyParams::MultiPaxos(Params {
+                common: Common::from_values(values),
+                window,
+                mistake: Mistake::from_values(values),
+            }),
+        )
     },
 };
 
@@ -29,7 +36,12 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    count_param("window", "The most instances that are proposed ahead of the last one applied.", 1, WINDOW as i64),
+    count_param(
+        "window",
+        "The most instances that are proposed ahead of the last one applied.",
+        1,
+        DEFAULT_WINDOW as i64,
+    ),
     SNAPSHOT_ENTRIES,
     reads(Reads::ReadIndex),
     SYNC,
@@ -50,7 +62,7 @@ pub struct Params {
 
 impl Default for Params {
     fn default() -> Self {
-        Self { common: Common::default(), window: WINDOW, mistake: None }
+        Self { common: Common::default(), window: DEFAULT_WINDOW, mistake: None }
     }
 }
 

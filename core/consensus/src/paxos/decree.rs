@@ -6,7 +6,7 @@ use crate::{Ballot, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
 /// The number of initial rounds in which every request counts as progress. Needing a second round after being outbid once is normal.
-/*>>GRACE_ROUNDS*/ const PATIENT_ROUNDS: u64 = 2;
+const GRACE_ROUNDS: u64 = 2;
 
 /// An acceptor's durable state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -31,7 +31,7 @@ pub enum Step<V> {
 #[derive(Clone, Debug, Hash)]
 struct Attempt<V> {
     ballot: Ballot,
-    /*>>preferred_value*/ own_value: V,
+    preferred_value: V,
     /// The accepted proposal with the highest ballot among the promises.
     highest: Option<(Ballot, V)>,
     /// The value of phase 2, once that has begun.
@@ -49,14 +49,14 @@ pub struct Decree<V> {
     pub(super) adopts_any: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
-    /*>>highest_seen*/ seen: Ballot,
+    highest_seen: Ballot,
     attempt: Option<Attempt<V>>,
     pub chosen: Option<V>,
 }
 
 impl<V: Clone> Decree<V> {
     pub fn new(group: Group, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
-        Self { group, mistake, adopts_any: false, acceptor, seen: Ballot::NONE, attempt: None, chosen: None }
+        Self { group, mistake, adopts_any: false, acceptor, highest_seen: Ballot::NONE, attempt: None, chosen: None }
     }
 
     pub fn answers(&self) -> ReplicaSet {
@@ -70,10 +70,10 @@ impl<V: Clone> Decree<V> {
     /// Returns whether a request shows that its proposer is making progress.
     ///
     /// After the first rounds, a repeated or refused request is not progress. Its sender must not keep others from trying.
-    /*>>shows_progress*/ pub(super) fn deserves_patience(&self, message: &Synod<V>) -> bool {
+    pub(super) fn shows_progress(&self, message: &Synod<V>) -> bool {
         let Acceptor { promised, accepted } = &self.acceptor;
         match message {
-            Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot.round() <= PATIENT_ROUNDS => true,
+            Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot.round() <= GRACE_ROUNDS => true,
             Synod::Prepare { ballot } => ballot > promised,
             Synod::Accept { ballot, .. } => {
                 ballot >= promised && accepted.as_ref().is_none_or(|(last, _)| last != ballot)
@@ -90,21 +90,22 @@ impl<V: Clone> Decree<V> {
 
     pub fn propose(&mut self, preferred_value: V, steps: &mut Vec<Step<V>>) {
         let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
-        let ballot = self.acceptor.promised.max(self.seen).outbid(owner);
+        let ballot = self.acceptor.promised.max(self.highest_seen).outbid(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
-        self.attempt = Some(Attempt { ballot, own_value: preferred_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
+        self.attempt =
+            Some(Attempt { ballot, preferred_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
         self.broadcast(Synod::Prepare { ballot }, steps);
     }
 
     pub fn retry(&mut self, steps: &mut Vec<Step<V>>) {
         if let Some(attempt) = self.attempt.take() {
-            self.propose(attempt.own_value, steps);
+            self.propose(attempt.preferred_value, steps);
         }
     }
 
     /// Retransmits the current request to the acceptors that have not answered, unless the ballot is outbid.
     pub fn resend(&mut self, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.seen) else { return };
+        let Some(attempt) = self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.highest_seen) else { return };
         let ballot = attempt.ballot;
         let message =
             attempt.proposed.clone().map_or(Synod::Prepare { ballot }, |value| Synod::Accept { ballot, value });
@@ -142,10 +143,10 @@ impl<V: Clone> Decree<V> {
     }
 
     fn observe_ballot(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) {
-        if self.attempt.as_ref().is_some_and(|attempt| (self.seen..ballot).contains(&attempt.ballot)) {
+        if self.attempt.as_ref().is_some_and(|attempt| (self.highest_seen..ballot).contains(&attempt.ballot)) {
             steps.push(Step::BackOff);
         }
-        self.seen = self.seen.max(ballot);
+        self.highest_seen = self.highest_seen.max(ballot);
     }
 
     fn promise(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) -> Synod<V> {
@@ -172,11 +173,14 @@ impl<V: Clone> Decree<V> {
     }
 
     fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, accepted: Option<(Ballot, V)>, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none()) else {
+        let Some(attempt) =
+            self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_none())
+        else {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        let is_higher = accepted.as_ref().map(|proposal| proposal.0) > attempt.highest.as_ref().map(|proposal| proposal.0);
+        let is_higher =
+            accepted.as_ref().map(|proposal| proposal.0) > attempt.highest.as_ref().map(|proposal| proposal.0);
         if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }
@@ -185,14 +189,16 @@ impl<V: Clone> Decree<V> {
         }
         let adopted = attempt.highest.take().filter(|_| self.mistake != Some(Mistake::OwnValue));
         steps.extend(adopted.as_ref().map(|&(ballot, _)| Step::Note(Why::Adopted { ballot })));
-        let value = adopted.map_or_else(|| attempt.own_value.clone(), |(_, value)| value);
+        let value = adopted.map_or_else(|| attempt.preferred_value.clone(), |(_, value)| value);
         attempt.proposed = Some(value.clone());
         attempt.answers = ReplicaSet::EMPTY;
         self.broadcast(Synod::Accept { ballot, value }, steps);
     }
 
     fn on_accepted(&mut self, from: ReplicaId, ballot: Ballot, steps: &mut Vec<Step<V>>) {
-        let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_some()) else {
+        let Some(attempt) =
+            self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot && attempt.proposed.is_some())
+        else {
             return;
         };
         attempt.answers = attempt.answers.with(from);

@@ -72,7 +72,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         for step in steps {
             match step {
                 Step::Persist(acceptor) => {
-                    if out.is_whole() && self.stored_index < self.chosen.last() {
+                    if out.keeps_all_effects() && self.stored_index < self.chosen.last() {
                         out.persist(Write::Chosen(Edit::Replace(self.chosen.suffix_after(self.stored_index))));
                         self.stored_index = self.chosen.last();
                     }
@@ -99,7 +99,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
         if index >= self.first_unchosen() {
             let decree = self.decrees.get(&index);
             if is_request && self.role == Role::Follower {
-                if decree.is_none_or(|decree| decree.deserves_patience(&message)) {
+                if decree.is_none_or(|decree| decree.shows_progress(&message)) {
                     self.params.common.set_timeout(Timer::Failure, out);
                 }
             } else if self.role == Role::Candidate && decree.is_some_and(|decree| decree.is_late_answer(&message)) {

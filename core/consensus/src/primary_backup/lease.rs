@@ -34,14 +34,15 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     pub(super) fn start_server(&mut self, out: &mut Outbox<Self>) {
         self.durable.start_count += 1;
         out.persist((self.durable, None));
-        let wait = Duration(self.params.interval().0 * u64::from(self.group.id.0) / self.group.others().len() as u64);
+        let wait =
+            Duration(self.params.ping_interval().0 * u64::from(self.group.id.0) / self.group.others().len() as u64);
         out.set_timer(Timer::Ping, wait, wait);
     }
 
     pub(super) fn ping(&mut self, out: &mut Outbox<Self>) {
         self.lease.sent_ping += 1;
         out.set_timer(Timer::Hold(self.lease.sent_ping), self.params.hold(), self.params.hold());
-        out.set_timer(Timer::Ping, self.params.interval(), self.params.interval());
+        out.set_timer(Timer::Ping, self.params.ping_interval(), self.params.ping_interval());
         out.send(self.service_id(), Message::Ping { view: self.durable.synced_view, ping: self.lease.sent_ping });
         if self.is_primary() {
             self.resend(out);
@@ -54,12 +55,12 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         if lease && ping <= self.lease.sent_ping {
             self.lease.granted_ping = self.lease.granted_ping.max(ping);
         }
-        self.enter(view, out);
+        self.enter_view(view, out);
         self.begin_serving(out);
     }
 
     /// Adopts `view` if it is newer than the current one.
-    /*>>enter_view*/ pub(super) fn enter(&mut self, view: View, out: &mut Outbox<Self>) {
+    pub(super) fn enter_view(&mut self, view: View, out: &mut Outbox<Self>) {
         let Some(primary) = view.primary.filter(|_| view.number > self.durable.view.number) else { return };
         self.durable.view = view;
         self.serving = false;

@@ -52,8 +52,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let is_idle = self.resend_up_to == last;
         for backup in view.backups.iter() {
-            if self.acks.of(backup) < self.resend_up_to || is_idle && self.announced_commit < commit {
-                let Suffix { previous, entries, .. } = *self.log.suffix_after(self.acks.of(backup));
+            if self.acks.get(backup) < self.resend_up_to || is_idle && self.announced_commit < commit {
+                let Suffix { previous, entries, .. } = *self.log.suffix_after(self.acks.get(backup));
                 out.send(backup, Message::Replicate { view: view.number, first: previous.next(), entries, commit });
             }
         }
@@ -71,7 +71,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     /// Adopts the primary's state. Within a view only a longer log is adopted, so a repeated `Sync` undoes no write.
     pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
-        self.enter(view, out);
+        self.enter_view(view, out);
         self.silence = Silence::JUST_HEARD;
         if !self.is_view_acked() || log.last() > self.log.last() {
             out.note(Why::TookState { index: log.last() });
@@ -132,7 +132,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
         let awaited = self.durable.view.backups.iter().filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
-        let index = awaited.map(|backup| self.acks.of(backup)).fold(self.log.last(), Index::min);
+        let index = awaited.map(|backup| self.acks.get(backup)).fold(self.log.last(), Index::min);
         if self.log.execute(index, out) {
             out.note(Why::Replicated { index });
         }

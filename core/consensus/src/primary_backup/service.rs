@@ -39,7 +39,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         if self.durable.view.primary.is_some() {
             self.grant_lease(out);
         }
-        let wait = if self.service.leased { self.params.lease } else { self.params.interval() };
+        let wait = if self.service.leased { self.params.lease } else { self.params.ping_interval() };
         out.set_timer(Timer::Tick, wait, wait);
     }
 
@@ -86,7 +86,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     }
 
     pub(super) fn on_tick(&mut self, out: &mut Outbox<Self>) {
-        out.set_timer(Timer::Tick, self.params.interval(), self.params.interval());
+        out.set_timer(Timer::Tick, self.params.ping_interval(), self.params.ping_interval());
         let view = self.durable.view;
         let alive = self.service.alive;
         let live_backups = view.backups.intersection(alive);

@@ -1,7 +1,7 @@
 //! The parameters of primary-backup, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{replica_plan, SNAPSHOT_ENTRIES};
+use crate::common::{SNAPSHOT_ENTRIES, replica_plan};
 use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, CONTROL_NODES, Plan, Settings};
 use switchyard_base::clock::Duration;
@@ -20,13 +20,16 @@ pub const ENTRY: Entry<Plan> = Entry {
     params: PARAMS,
     build: |values| {
         let values = values.by_key(PARAMS);
-        replica_plan(values, AnyParams::PrimaryBackup(Params {
-            backups: values.integer("backups") as u8,
-            lease: values.duration("lease"),
-            drift_ppm: (values.real("drift") * 1e6 + 0.5) as u32,
-            snapshot_entries: values.integer(SNAPSHOT_ENTRIES.key) as u64,
-            mistake: Mistake::from_values(values),
-        }))
+        replica_plan(
+            values,
+            AnyParams::PrimaryBackup(Params {
+                backups: values.integer("backups") as u8,
+                lease: values.duration("lease"),
+                drift_ppm: (values.real("drift") * 1e6 + 0.5) as u32,
+                snapshot_entries: values.integer(SNAPSHOT_ENTRIES.key) as u64,
+                mistake: Mistake::from_values(values),
+            }),
+        )
     },
 };
 
@@ -88,7 +91,7 @@ impl Params {
     }
 
     /// Returns the time between two pings.
-    /*>>ping_interval*/ pub(super) fn interval(&self) -> Duration {
+    pub(super) fn ping_interval(&self) -> Duration {
         Duration(self.lease.0 / PINGS_PER_LEASE)
     }
 }
@@ -104,7 +107,7 @@ impl Settings for Params {
 
     /// Returns the longest round trip with which the reply to a ping arrives while the lease of the previous ping is still valid.
     fn round_trip_max(&self) -> Duration {
-        self.hold().saturating_sub(self.interval())
+        self.hold().saturating_sub(self.ping_interval())
     }
 
     fn abilities(&self) -> Abilities {

@@ -5,7 +5,7 @@ use crate::{Entries, Index, Role, Value, quorum};
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// Commits the highest entry that a quorum has, if it belongs to the current term. An entry of an earlier term can still be overwritten, even on a majority (section 5.4.2, figure 8), so it commits only with a later entry of the current term.
-    /*>>advance_commit*/ pub(super) fn count_matches(&mut self, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn advance_commit(&mut self, out: &mut RaftOutbox<C, S>) {
         let last = self.storage.log.last_index();
         let peers = &self.leadership.peers;
         let matched = |id| {
@@ -21,7 +21,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Advances the commit index after a peer has matched the uncommitted `index`. Has the result of [`Self::advance_commit`], but avoids sorting if this peer completes a majority, or if no new entry has one.
-    /*>>advance_commit_after_match*/ pub(super) fn count_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn advance_commit_after_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
         let counted = if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
@@ -30,11 +30,11 @@ impl<C: Value, S: Value> Raft<C, S> {
             voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
         };
         if members.is_joint() {
-self.count_matches(out)
-} else if replica_count_at(index) == needed {
-self.commit_reached(index, out)
-} else if replica_count_at(self.commit_index.next()) >= needed {
-            self.count_matches(out)
+            self.advance_commit(out)
+        } else if replica_count_at(index) == needed {
+            self.commit_reached(index, out)
+        } else if replica_count_at(self.commit_index.next()) >= needed {
+            self.advance_commit(out)
         }
     }
 
@@ -79,7 +79,7 @@ self.commit_reached(index, out)
     /// Applies the committed entries up to `last`, one contiguously stored slice of the log at a time.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
-        if !out.is_whole() {
+        if !out.keeps_all_effects() {
             self.last_applied = last;
         }
         while self.last_applied < last {

@@ -25,7 +25,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Restarts the election and stickiness timers after hearing from the current leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
-        if out.is_whole() {
+        if out.keeps_all_effects() {
             self.set_election_timer(out);
         }
         if self.params.leader_stickiness {

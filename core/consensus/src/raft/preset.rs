@@ -63,7 +63,8 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn set_leader(&mut self, matched: &[(ReplicaId, Index)], next: &[(ReplicaId, Index)]) {
-        let lookup = |indices: &[(ReplicaId, Index)], id| indices.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
+        let lookup =
+            |indices: &[(ReplicaId, Index)], id| indices.iter().find(|(peer, _)| *peer == id).map(|(_, index)| *index);
         self.role = Role::Leader;
         self.leader = Some(self.id);
         self.leadership.heartbeat_round = 1;
@@ -72,7 +73,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         for peer in &mut self.leadership.peers {
             peer.match_index = lookup(matched, peer.id).unwrap_or_default().min(last);
             let default_next = lookup(matched, peer.id).map_or(last.next(), |_| peer.match_index.next());
-            peer.next_index = lookup(next, peer.id).unwrap_or(default_next).max(peer.match_index.next()).min(last.next());
+            peer.next_index =
+                lookup(next, peer.id).unwrap_or(default_next).max(peer.match_index.next()).min(last.next());
             peer.progress = Progress::Replicate;
             // The exercise prescribes the peer's `match_index`, so no rejected append may reset it.
             peer.matched_round = u64::MAX;

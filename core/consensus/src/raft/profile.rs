@@ -3,7 +3,7 @@
 use super::Rules;
 use crate::profile::mistakes;
 use crate::{Invariant, MISTAKE, Numbering, Profile};
-use switchyard_base::policy::{ParamKind, KeyedValues};
+use switchyard_base::policy::{KeyedValues, ParamKind};
 
 /// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has several sentences, which the web page defines.
 pub const PROFILE: Profile = Profile {
@@ -50,10 +50,11 @@ mistakes! {
 }
 
 impl Rules {
-    /*>>from_values*/ pub(super) fn of(values: KeyedValues<'_>) -> Self {
+    pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
         let choice = values.choice(MISTAKE);
-        let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
+        let is_not_selected =
+            |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),
             log_up_to_date: mistake != Some(Mistake::AnyLog),

@@ -117,7 +117,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn append_as_leader(&mut self, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let previous = self.last_entry();
         self.persist_entries(previous.index, entries.clone(), out);
-        if !self.send_fresh(previous, &entries, out) {
+        if !self.try_broadcast_entries(previous, &entries, out) {
             for peer_index in 0..self.leadership.peers.len() {
                 self.send_entries(peer_index, out);
             }
@@ -125,13 +125,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         // No follower has the entries yet, so they can commit now only if there are no other voters.
         let Membership { voters, outgoing, .. } = self.quorum_membership();
         if voters.union(outgoing).without(self.id).is_empty() {
-            self.count_matches(out);
+            self.advance_commit(out);
         }
     }
 
     /// Broadcasts the `entries` just appended after `previous`, if every peer needs exactly these and flow control allows it. Otherwise sends nothing and returns `false`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>try_broadcast_entries*/ fn send_fresh(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
+    fn try_broadcast_entries(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
         let params = &self.params;
         let count = entries.len() as u64;
         let first = previous.index.next();
@@ -281,11 +281,19 @@ impl<C: Value, S: Value> Raft<C, S> {
         match outcome {
             Appended::Stale => {}
             Appended::Accepted { match_index } => self.on_accepted(peer_index, match_index, round, out),
-            Appended::Rejected { prev_log_index, hint } => self.on_rejected(peer_index, prev_log_index, hint, round, out),
+            Appended::Rejected { prev_log_index, hint } => {
+                self.on_rejected(peer_index, prev_log_index, hint, round, out)
+            }
         }
     }
 
-    pub(super) fn on_accepted(&mut self, peer_index: usize, match_index: Index, round: u64, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn on_accepted(
+        &mut self,
+        peer_index: usize,
+        match_index: Index,
+        round: u64,
+        out: &mut RaftOutbox<C, S>,
+    ) {
         // No follower can match more than the leader's log, but after a disk fault a reply might claim so.
         let match_index = match_index.min(self.storage.log.last_index());
         let peer = &mut self.leadership.peers[peer_index];
@@ -306,7 +314,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         // An index that is already committed cannot advance the commit index.
         if has_advanced && match_index > self.commit_index {
-            self.count_match(match_index, out);
+            self.advance_commit_after_match(match_index, out);
         }
         if self.role == Role::Leader && peer_index < self.leadership.peers.len() {
             if self.leadership.transfer.is_some() {

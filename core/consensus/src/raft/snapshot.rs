@@ -106,7 +106,9 @@ impl<C: Value, S: Value> Raft<C, S> {
             return self.on_accepted(peer_index, index, round, out);
         }
         match &mut self.leadership.peers[peer_index].progress {
-            Progress::Snapshot { index: sent, received: acknowledged } if *sent == index && received != *acknowledged => {
+            Progress::Snapshot { index: sent, received: acknowledged }
+                if *sent == index && received != *acknowledged =>
+            {
                 *acknowledged = received;
                 self.send_snapshot(peer_index, out);
             }

@@ -11,7 +11,7 @@ use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 const LEASE_HEARTBEATS_MAX: u64 = 10_000;
 
 /// The default of `transfer_timeout`, in milliseconds. This value is a sentinel that selects `election_timeout_max`.
-/*>>DEFAULT_TRANSFER_TIMEOUT_MS*/ const TRANSFER_TIMEOUT: u64 = 300;
+const DEFAULT_TRANSFER_TIMEOUT_MS: u64 = 300;
 
 /// The entry for Raft in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
@@ -59,7 +59,7 @@ const PARAMS: &[Param] = &[
     duration_param(
         "transfer_timeout",
         "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
-        TRANSFER_TIMEOUT,
+        DEFAULT_TRANSFER_TIMEOUT_MS,
     ),
     SYNC,
     SESSIONS,
@@ -67,12 +67,12 @@ const PARAMS: &[Param] = &[
 ];
 
 fn plan(values: &Values) -> Plan {
-    let rules = Rules::of(values.by_key(PARAMS));
+    let rules = Rules::from_values(values.by_key(PARAMS));
     let values = values.by_key(PARAMS);
     let number = |key| values.integer(key) as u64;
     // A transfer times out after an election timeout (dissertation section 3.10). Shared URLs encode default values too, so the old default remains as the sentinel for "not set".
     let transfer_timeout = match values.duration("transfer_timeout") {
-        unset if unset == Duration::from_millis(TRANSFER_TIMEOUT) => values.duration("election_timeout_max"),
+        unset if unset == Duration::from_millis(DEFAULT_TRANSFER_TIMEOUT_MS) => values.duration("election_timeout_max"),
         set => set,
     };
     let params = Params {
@@ -97,7 +97,12 @@ fn plan(values: &Values) -> Plan {
         rules,
     };
     let sessions = u32::try_from(number("sessions")).unwrap_or(u32::MAX);
-    Plan::Replicas { nodes: number("nodes") as u8, sync: values.duration("sync"), sessions, params: AnyParams::Raft(params) }
+    Plan::Replicas {
+        nodes: number("nodes") as u8,
+        sync: values.duration("sync"),
+        sessions,
+        params: AnyParams::Raft(params),
+    }
 }
 
 impl Settings for Params {

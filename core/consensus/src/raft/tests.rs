@@ -116,7 +116,7 @@ fn batch_gets_the_term_of_the_leader_that_appends_it() {
 
 #[test]
 fn membership_comes_from_the_latest_remaining_entry() {
-    let members = |count| Membership::of(ReplicaSet::first(count));
+    let members = |count| Membership::from_voters(ReplicaSet::first(count));
     let change = |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(members(count)) });
     let mut storage: Storage<u32, ()> = Storage::default();
     storage.write(Write::Append { previous: Index(0), entries: entries(&[1]) });
@@ -144,12 +144,12 @@ fn conflict_by_term() {
 fn server(id: u8, terms: &[u64], setting: SettingRole, params: Params) -> Server {
     let mut storage = Storage { current_term: Term(9), ..Storage::default() };
     storage.write(Write::Append { previous: Index(0), entries: entries(terms) });
-    let boot = Boot { id: ReplicaId(id), params, membership: Membership::of(ReplicaSet::first(2)), storage };
+    let boot = Boot { id: ReplicaId(id), params, membership: Membership::from_voters(ReplicaSet::first(2)), storage };
     Raft::in_setting(boot, Setting { role: setting, commit_index: Index(0) }, &mut Outbox::default())
 }
 
 /// Empties the outbox and returns its first message.
-/*>>take_first_message*/ fn sent(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
+fn take_first_message(out: &mut Outbox<Server>) -> Option<Message<u32, ()>> {
     out.drain().find_map(|effect| if let Effect::Send { message, .. } = effect { Some(message) } else { None })
 }
 
@@ -161,10 +161,10 @@ fn probes(leader_log: &[u64], follower_log: &[u64], params: Params) -> Vec<(u64,
     let mut out = Outbox::default();
     let mut probes = Vec::new();
     leader.on_timer(Timer::Heartbeat, &mut out);
-    while let Some(append) = sent(&mut out) {
+    while let Some(append) = take_first_message(&mut out) {
         let Message::AppendEntries { prev_log_index, .. } = append else { panic!("no append: {append:?}") };
         follower.on_message(ReplicaId(0), append, &mut out);
-        let reply = sent(&mut out).expect("an append is answered");
+        let reply = take_first_message(&mut out).expect("an append is answered");
         let Message::AppendEntriesReply { outcome, .. } = reply else { panic!("no answer: {reply:?}") };
         leader.on_message(ReplicaId(1), reply, &mut out);
         probes.push(match outcome {
@@ -225,5 +225,5 @@ fn messages_only_outbox_drops_other_effects_without_changing_behaviour() {
     assert_eq!(leader.commit_index(), Index(5));
     assert_eq!(transcript.len(), 9);
     assert!(other_effects > 9, "writes, timers, notes and applied entries: {other_effects}");
-    assert_eq!(replicated(Outbox::of_messages()), (leader, follower, transcript, 0));
+    assert_eq!(replicated(Outbox::messages_only()), (leader, follower, transcript, 0));
 }

@@ -10,7 +10,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         let first_index = log.base_index().next();
         let last_index = log.last_index();
         let shown_after = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
-        let log_terms: Vec<Term> = (shown_after + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
+        let log_terms: Vec<Term> =
+            (shown_after + 1..=last_index.0).filter_map(|index| log.term_at(Index(index))).collect();
         let is_campaigning = matches!(self.role, Role::PreCandidate | Role::Candidate);
         let voters = self.membership.voters.union(self.membership.outgoing);
         let is_leader = self.role == Role::Leader;

@@ -124,7 +124,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         let commit = self.log.commit();
         for backup in self.group.others().iter() {
             out.send_with(backup, || {
-                if self.acks.of(backup).max(commit) < last {
+                if self.acks.get(backup).max(commit) < last {
                     Message::Prepare { view, first: last, entries: self.log.log().entries(last, 1), commit }
                 } else {
                     Message::Commit { view, commit }

@@ -1,7 +1,7 @@
 //! The parameters of Viewstamped Replication, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
 use crate::table::{SESSIONS, SYNC, flag_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
@@ -18,7 +18,10 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let disk = values.flag("disk");
-        replica_plan(values, AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::from_values(values) }))
+        replica_plan(
+            values,
+            AnyParams::Vr(Params { common: Common::from_values(values), disk, mistake: Mistake::from_values(values) }),
+        )
     },
 };
 

@@ -41,14 +41,15 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         self.last_zxid = self.last_zxid.plus(self.current_epoch, entries.len());
-        if out.is_whole() {
+        if out.keeps_all_effects() {
             self.persist(Write::History(self.current_epoch, self.last_zxid, Edit::Append(entries.clone())), out);
         }
         self.history.append(entries);
     }
 
     pub(super) fn on_propose(&mut self, from: ReplicaId, zxid: Zxid, entries: Entries<C>, out: &mut Outbox<Self>) {
-        let follows_sender = self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
+        let follows_sender =
+            self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
         if zxid.epoch != self.current_epoch || !(follows_sender || self.params.mistake == Some(Mistake::TwoEpochs)) {
             return;
         }

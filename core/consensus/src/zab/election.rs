@@ -29,7 +29,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if self.params.mistake == Some(Mistake::ZxidOnly) { Term(0) } else { current_epoch }
     }
 
-    /*>>vote_for_self*/ fn own_vote(&self) -> Vote {
+    fn vote_for_self(&self) -> Vote {
         Vote { epoch: self.effective_epoch(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
     }
 
@@ -60,7 +60,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
         out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
         self.switch_leader(None, out);
-        self.election = Election::new(self.election.round + 1, self.own_vote());
+        self.election = Election::new(self.election.round + 1, self.vote_for_self());
         self.broadcast_vote(out);
         self.count_votes(out);
     }
@@ -88,7 +88,7 @@ impl<C: Value, S: Value> Zab<C, S> {
                 return;
             }
             self.was_interrupted |= interrupts;
-            self.election = Election::new(round, vote.max(self.own_vote()));
+            self.election = Election::new(round, vote.max(self.vote_for_self()));
             if self.election.vote == vote {
                 out.note(Why::ChangedVote { candidate: vote.id, zxid: vote.zxid });
             }

@@ -91,8 +91,10 @@ impl<C: Value, S: Value> Zab<C, S> {
         if leader_history.log.previous > last {
             return leader_history;
         }
-        let indexed_entries = (leader_history.log.previous.next().0..).map(Index).zip(leader_history.log.entries.iter());
-        let later = indexed_entries.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
+        let indexed_entries =
+            (leader_history.log.previous.next().0..).map(Index).zip(leader_history.log.entries.iter());
+        let later =
+            indexed_entries.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
         log.entries = log.entries.iter().chain(later).cloned().collect();
         History { log, last: leader_history.last }
     }
@@ -119,9 +121,9 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.followers.joined = self.followers.joined.with(from);
         let epoch = self.accepted_epoch;
         if !self.is_leading() {
-return;
-}
-if !self.followers.has_epoch {
+            return;
+        }
+        if !self.followers.has_epoch {
             self.count_joined(out)
         } else if accepted < epoch {
             out.send(from, Message::NewEpoch { epoch })

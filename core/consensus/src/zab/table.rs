@@ -1,14 +1,14 @@
 //! The parameters of Zab, and its entry in the table of control planes.
 
 use super::Mistake;
-use crate::common::{HEARTBEAT, replica_plan, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::common::{HEARTBEAT, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads, replica_plan};
 use crate::table::{SESSIONS, SYNC, duration_param};
 use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Measure, Param};
 
 /// The default of [`Params::settle`], in milliseconds.
-/*>>DEFAULT_SETTLE_MS*/ const SETTLE: u64 = 20;
+const DEFAULT_SETTLE_MS: u64 = 20;
 
 /// The entry for Zab in the table of selectable protocols.
 pub const ENTRY: Entry<Plan> = Entry {
@@ -21,7 +21,14 @@ pub const ENTRY: Entry<Plan> = Entry {
     build: |values| {
         let values = values.by_key(PARAMS);
         let settle = values.duration("settle");
-        replica_plan(values, AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::from_values(values) }))
+        replica_plan(
+            values,
+            AnyParams::Zab(Params {
+                common: Common::from_values(values),
+                settle,
+                mistake: Mistake::from_values(values),
+            }),
+        )
     },
 };
 
@@ -30,7 +37,7 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    duration_param("settle", "How long a vote with a majority waits for a better one.", SETTLE),
+    duration_param("settle", "How long a vote with a majority waits for a better one.", DEFAULT_SETTLE_MS),
     SNAPSHOT_ENTRIES,
     reads(Reads::Local),
     SYNC,
@@ -52,7 +59,7 @@ pub struct Params {
 impl Default for Params {
     fn default() -> Self {
         let common = Common { reads: Reads::Local, ..Common::default() };
-        Self { common, settle: Duration::from_millis(SETTLE), mistake: None }
+        Self { common, settle: Duration::from_millis(DEFAULT_SETTLE_MS), mistake: None }
     }
 }
 

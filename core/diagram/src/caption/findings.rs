@@ -17,7 +17,8 @@ pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
         }
         _ => false,
     };
-    let is_new = move |&(index, finding): &(usize, &Finding)| !findings[..index].iter().any(|earlier| repeats(finding, earlier));
+    let is_new =
+        move |&(index, finding): &(usize, &Finding)| !findings[..index].iter().any(|earlier| repeats(finding, earlier));
     findings.iter().enumerate().filter(is_new).map(|(_, finding)| finding)
 }
 
@@ -71,7 +72,7 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Anomaly { anomaly, .. } => {
-            real_time_meaning(finding, language).unwrap_or_else(|| meaning(anomaly, language)).0
+            describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language)).0
         }
     }
 }
@@ -119,7 +120,7 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
         }
         Finding::Stale { missed, behind, .. } => {
             let missed = labels.name(missed);
-            let behind = labels.clock.duration(behind);
+            let behind = labels.time_format.duration(behind);
             let answer = translate!(
                 language,
                 "The read began {behind} after the answer to {missed}.",
@@ -148,18 +149,24 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "What should have happened?", "本应如何？"), answer)
         }
         Finding::Anomaly { anomaly, ref edges } => {
-            let (name, sentence) = real_time_meaning(finding, language).unwrap_or_else(|| meaning(anomaly, language));
+            let (name, sentence) =
+                describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language));
             let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
-            let real_time_reasons = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(labels, step));
-            return [head].into_iter().chain(edges.iter().map(|step| edge(labels, step, edges))).chain(real_time_reasons).collect();
+            let real_time_reasons =
+                finding.real_time().into_iter().take(STEPS_MAX).map(|step| explain_real_time_step(labels, step));
+            return [head]
+                .into_iter()
+                .chain(edges.iter().map(|step| explain_edge(labels, step, edges)))
+                .chain(real_time_reasons)
+                .collect();
         }
     };
     vec![reason]
 }
 
 /// Returns a question and an answer that explain one dependency of a cycle. A transaction is named after its client, unless that client has another transaction in the cycle.
-/*>>explain_edge*/ fn edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
+fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
     let language = labels.language;
     let key = key_name(&edge.key);
     let name = |index: usize| {
@@ -181,10 +188,13 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
     let order_question = translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
     let location_question = translate!(language, "Where?", "发生在哪里？");
     match edge.dependency {
-        _ if edge.from == edge.to => (location_question, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。")),
-        Dependency::Rr => {
-            (location_question, translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"))
+        _ if edge.from == edge.to => {
+            (location_question, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。"))
         }
+        Dependency::Rr => (
+            location_question,
+            translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"),
+        ),
         Dependency::Ww => (order_question, write_evidence(labels, edge, &from, &to)),
         Dependency::Wr => (
             order_question,
@@ -241,7 +251,7 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
     }
 }
 
-/*>>explain_real_time_step*/ fn real_time(labels: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
+fn explain_real_time_step(labels: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
     let language = labels.language;
     let earlier = labels.name(earlier);
     let later = labels.name(later);
@@ -254,7 +264,7 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
 }
 
 /// Returns the name and description of `finding`, if it is a cycle that includes real-time edges.
-/*>>describe_real_time_cycle*/ fn real_time_meaning(finding: &Finding, language: Language) -> Option<(String, String)> {
+fn describe_real_time_cycle(finding: &Finding, language: Language) -> Option<(String, String)> {
     let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
     let sentence = translate!(
         language,
@@ -265,7 +275,7 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
 }
 
 /// Returns the name and a one-sentence description of `anomaly`.
-/*>>describe_anomaly*/ fn meaning(anomaly: Anomaly, language: Language) -> (String, String) {
+fn describe_anomaly(anomaly: Anomaly, language: Language) -> (String, String) {
     let [en, zh] = match anomaly {
         Anomaly::G0 => [
             ("a dirty write (G0)", "No order of the transactions explains what became of their writes."),

@@ -20,7 +20,7 @@ pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
     let language = labels.language;
     let index = mismatch.operation;
     let client = labels.client(index);
-    let value = labels.object(index);
+    let value = labels.operand(index);
     let name = labels.name(index);
     let fallback = translate!(language, "{name} fits nowhere", "{name}无处可排");
     if labels.operation(index).action != Action::Read || mismatch.needs.is_none() {
@@ -57,9 +57,9 @@ pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
 fn reads_after(labels: &Labels, read: usize, other: usize) -> String {
     let language = labels.language;
     let client = labels.client(read);
-    let value = labels.object(read);
+    let value = labels.operand(read);
     let other_client = labels.client(other);
-    let newer = labels.object(other);
+    let newer = labels.operand(other);
     let name = labels.name(other);
     let is_same_client = labels.operation(read).client == labels.operation(other).client;
     match (&labels.operation(other).action, is_same_client) {
@@ -138,7 +138,7 @@ pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mism
     let value = labels.state(&Value::Nil, needed_value);
     let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
     let reason = |alternative: &Alternative| {
-        let called = |source| labels.clock.moment(labels.operation(source).called);
+        let called = |source| labels.time_format.timestamp(labels.operation(source).called);
         let question = match alternative.source.map(|source| (labels.name(source), called(source))) {
             Some((source, at)) if mismatch.alternatives.len() > 1 => {
                 translate!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
@@ -164,7 +164,12 @@ pub(super) fn reasons(labels: &Labels, consistency: Consistency, mismatch: &Mism
     reasons
 }
 
-fn counterargument(labels: &Labels, consistency: Consistency, mismatch_index: usize, alternative: &Alternative) -> String {
+fn counterargument(
+    labels: &Labels,
+    consistency: Consistency,
+    mismatch_index: usize,
+    alternative: &Alternative,
+) -> String {
     let language = labels.language;
     match alternative.obstacle {
         Obstacle::Failed => translate!(language, "No: that one failed.", "不可能：那个操作失败了。"),
@@ -183,9 +188,10 @@ fn counterargument(labels: &Labels, consistency: Consistency, mismatch_index: us
         Obstacle::Between(other) => {
             let name = labels.name(other);
             let client = labels.client(mismatch_index);
-            let gap = labels.operation(other).answered.map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
-            let is_timed = consistency == Consistency::Linearizable && labels.clock.scale != Scale::Plain;
-            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.clock.duration(gap)) {
+            let gap =
+                labels.operation(other).answered.map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
+            let is_timed = consistency == Consistency::Linearizable && labels.time_format.scale != Scale::Plain;
+            match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.time_format.duration(gap)) {
                 Some(gap) => translate!(
                     language,
                     "No: {name} comes later, and was answered {gap} before {client} asked.",
@@ -205,10 +211,13 @@ fn counterargument(labels: &Labels, consistency: Consistency, mismatch_index: us
 fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
     let is_named = |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));
-    let is_simple_value = labels.history.model == Model::Register || matches!(needed_value, Value::Int(_) | Value::Text(_));
+    let is_simple_value =
+        labels.history.model == Model::Register || matches!(needed_value, Value::Int(_) | Value::Text(_));
     is_simple_value
         && labels.history.operations.iter().enumerate().all(|(index, other)| match &other.action {
-            Action::Write(value) | Action::Cas(_, value) => other.key != *key || value != needed_value || is_named(index),
+            Action::Write(value) | Action::Cas(_, value) => {
+                other.key != *key || value != needed_value || is_named(index)
+            }
             _ => true,
         })
 }

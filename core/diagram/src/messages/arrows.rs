@@ -35,15 +35,18 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
     for (index, message) in scene.messages.iter().enumerate() {
         let kind = message.label.split([' ', '(']).next().unwrap_or_default();
         let kind_index = kinds.iter().position(|existing| *existing == kind);
-        let colour = if kind.is_empty() { Colour::Soft } else { Colour::value(kind_index.unwrap_or(kinds.len())) };
+        let colour =
+            if kind.is_empty() { Colour::Soft } else { Colour::categorical(kind_index.unwrap_or(kinds.len())) };
         kinds.extend((kind_index.is_none() && !kind.is_empty()).then_some(kind));
         let start = columns.x(scene.column(message.from));
         let target = columns.x(scene.column(message.to));
         // An arrow with only one visible end is drawn as a short stub. The stubs of a broadcast coincide, one to each side.
         let stub = ((target - start).signum() * (columns.width * 0.3).min(30.0), STUB_DROP);
-        let height = |event| layout.heights.get(&event).copied();
+        let height = |event| layout.event_y.get(&event).copied();
         let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
-            (Some(sent), Some(arrived)) if message.from == message.to => ((start, sent), (target, arrived), End::Returns),
+            (Some(sent), Some(arrived)) if message.from == message.to => {
+                ((start, sent), (target, arrived), End::Returns)
+            }
             (Some(sent), Some(arrived)) => ((start, sent), (target, arrived), End::Arrives),
             (None, arrived) => {
                 let y = arrived.unwrap_or_default();
@@ -66,11 +69,11 @@ impl Arrow {
         match self.end {
             End::Arrives => {
                 canvas.polyline(&[from, to], style);
-                canvas.head(from, to, colour);
+                canvas.arrowhead(from, to, colour);
             }
             End::Returns => {
                 canvas.curve([from, (from.0 + 22.0, from.1), (to.0 + 22.0, to.1), to], style);
-                canvas.head((to.0 + 22.0, to.1), to, colour);
+                canvas.arrowhead((to.0 + 22.0, to.1), to, colour);
             }
             End::Later => canvas.polyline(&[from, to], style),
             End::Never => {
@@ -92,7 +95,7 @@ impl Arrow {
 
     /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns whether it was drawn.
     pub fn label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
-        let label = FONT.cut(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
+        let label = FONT.truncate(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let dx = self.to.0 - self.from.0;
         let dy = self.to.1 - self.from.1;
         let half_width = FONT.width(&label) / 2.0 + 2.0;
@@ -104,18 +107,18 @@ impl Arrow {
         };
         let further = [0.35, 0.5, 0.65, 0.8].into_iter().filter(|_| self.end == End::Arrives).map(above_arrow);
         let candidates: Vec<_> = [next_to_sender(dx.signum())].into_iter().chain(further).collect();
-        canvas.haloed(&candidates, FONT, self.colour, &label)
+        canvas.haloed_label(&candidates, FONT, self.colour, &label)
     }
 }
 
 pub(super) fn sentence(message: &Message, [from, to]: [String; 2], time_format: TimeFormat) -> String {
     let language = time_format.language;
-    let sent = time_format.moment(message.sent);
+    let sent = time_format.timestamp(message.sent);
     let description = match shortened(&message.label, 200) {
         label if label.is_empty() => translate!(language, "a message", "一条消息"),
         label => translate!(language, "{label}", " {label}"),
     };
-    let delivery = match message.arrived.map(|at| time_format.moment(at)) {
+    let delivery = match message.arrived.map(|at| time_format.timestamp(at)) {
         Some(arrived) => translate!(language, "it arrives at {arrived}", "于 {arrived} 送达"),
         None => translate!(language, "it is not delivered", "未送达"),
     };

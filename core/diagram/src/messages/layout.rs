@@ -25,7 +25,7 @@ pub(super) enum Event {
     Begin(usize),
     End(usize),
     Mark(usize),
-    /*>>Violation*/ Broken,
+    Violation,
 }
 
 /// The order of the events within one instant.
@@ -33,7 +33,7 @@ pub(super) enum Event {
 enum Phase {
     Arrivals,
     Ends,
-    /*>>Notes*/ Words,
+    Notes,
     /// Messages that arrive at the instant at which they are sent, and the events that they cause.
     Chain,
     Sends,
@@ -44,10 +44,10 @@ enum Phase {
 pub(super) struct Layout {
     /// The events and their times, in reading order.
     pub events: Vec<(i64, Event)>,
-    /*>>event_y*/ pub heights: BTreeMap<Event, f64>,
+    pub event_y: BTreeMap<Event, f64>,
     pub notes: BTreeMap<Event, Note>,
     /// Each distinct time, with the y coordinate at which it begins.
-    /*>>instants*/ pub moments: Vec<(i64, f64)>,
+    pub instants: Vec<(i64, f64)>,
     pub bottom: f64,
 }
 
@@ -59,9 +59,9 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
     let mut max_y = top;
     let min_instant_height = if time_format.scale == Scale::Steps { STEP_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
-        if layout.moments.last().is_none_or(|(last, _)| *last != time) {
-            max_y = (max_y + 5.0).max(layout.moments.last().map_or(top, |(_, y)| y + min_instant_height));
-            layout.moments.push((time, max_y));
+        if layout.instants.last().is_none_or(|(last, _)| *last != time) {
+            max_y = (max_y + 5.0).max(layout.instants.last().map_or(top, |(_, y)| y + min_instant_height));
+            layout.instants.push((time, max_y));
             free_y.iter_mut().for_each(|free_y| *free_y = free_y.max(max_y + 5.0));
         }
         let (y, end) = match event {
@@ -72,7 +72,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
                     let last = scene.messages[last];
                     (last.sent, &last.label) == (message.sent, &message.label) && last.to != message.to
                 };
-                let broadcast_y = last_sent[column].filter(is_same_broadcast).and_then(|last| layout.heights.get(&Event::Send(last)));
+                let broadcast_y =
+                    last_sent[column].filter(is_same_broadcast).and_then(|last| layout.event_y.get(&Event::Send(last)));
                 let y = broadcast_y
                     .copied()
                     .unwrap_or(free_y[column] + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 });
@@ -83,7 +84,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
-                let y = free_y[column].max(layout.heights.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
+                let y = free_y[column].max(layout.event_y.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
                 free_y[column] = y + 7.0;
                 last_sent[column] = None;
                 (y, y)
@@ -94,17 +95,17 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, time_format: Ti
             }
             Event::Begin(_) | Event::Mark(_) => {
                 let (lane, text, severity) = event_label(scene, event, time_format);
-                let note = notes::place(columns, scene.column(lane), (&text, severity), &mut free_y);
+                let note = notes::lay_out(columns, scene.column(lane), (&text, severity), &mut free_y);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
             }
-            Event::Broken => {
+            Event::Violation => {
                 free_y.fill(max_y + 40.0);
                 (max_y + 14.0, max_y + 34.0)
             }
         };
-        layout.heights.insert(event, y);
+        layout.event_y.insert(event, y);
         max_y = max_y.max(end);
     }
     layout.bottom = max_y + 18.0;
@@ -116,12 +117,12 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];
-            (mark.lane, mark.text.of(time_format.language).to_owned(), mark.tone)
+            (mark.lane, mark.text.get(time_format.language).to_owned(), mark.tone)
         }
         Event::Begin(index) => {
             let span = scene.spans[index];
             let duration = time_format.span_duration(span).map(|duration| duration + " · ").unwrap_or_default();
-            (span.lane, duration + span.text.of(time_format.language), span.tone)
+            (span.lane, duration + span.text.get(time_format.language), span.tone)
         }
         _ => unreachable!("only marks and beginnings have words"),
     }
@@ -150,7 +151,7 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     // A mark or span follows the last message of the chain that reaches its lane, or else precedes the chain.
     let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
         Some(&message) => (at, Phase::Chain, message, event),
-        None => (at, Phase::Words, 0, event),
+        None => (at, Phase::Notes, 0, event),
     };
     for (index, span) in scene.spans.iter().enumerate() {
         let begins = span.from.max(from);
@@ -161,10 +162,12 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     }
     events.extend(scene.marks.iter().enumerate().map(|(index, mark)| match scene.causes.get(index) {
         None => after_arrivals(mark.at, mark.lane, Event::Mark(index)),
-        Some(&Some(cause)) if scene.messages[cause].sent == mark.at => (mark.at, Phase::Chain, cause, Event::Mark(index)),
-        Some(_) => (mark.at, Phase::Words, 0, Event::Mark(index)),
+        Some(&Some(cause)) if scene.messages[cause].sent == mark.at => {
+            (mark.at, Phase::Chain, cause, Event::Mark(index))
+        }
+        Some(_) => (mark.at, Phase::Notes, 0, Event::Mark(index)),
     }));
-    events.extend(scene.broken.map(|at| (at, Phase::Last, usize::MAX, Event::Broken)));
+    events.extend(scene.violation_time.map(|at| (at, Phase::Last, usize::MAX, Event::Violation)));
     events.sort_unstable();
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()
 }

@@ -14,11 +14,11 @@ pub(super) struct Note {
     font: Font,
     lines: Vec<String>,
     /// The x coordinate of the lane, if the note is placed beside it.
-    /*>>anchor_x*/ pin: Option<f64>,
+    anchor_x: Option<f64>,
 }
 
 /// Lays out a note centred on its lane, or as one line beside it if the lanes are too close. The note goes below the `free_y` of every column that it overlaps, and advances them.
-/*>>lay_out*/ pub(super) fn place(columns: Columns, column: usize, (text, severity): (&str, Severity), free_y: &mut [f64]) -> Note {
+pub(super) fn lay_out(columns: Columns, column: usize, (text, severity): (&str, Severity), free_y: &mut [f64]) -> Note {
     let font = Font { size: 11.0, bold: severity != Severity::Plain };
     let text = shortened(text, 200);
     let lane_x = columns.x(column);
@@ -33,7 +33,7 @@ pub(super) struct Note {
     let space_left = lane_x - columns.left - 8.0;
     let space_right = columns.right() - lane_x - 8.0;
     if anchor_x.is_some() {
-        lines = vec![font.cut(&text, space_left.max(space_right).min(320.0) - 10.0)];
+        lines = vec![font.truncate(&text, space_left.max(space_right).min(320.0) - 10.0)];
     }
     let width = width_of(&lines);
     let x = match anchor_x {
@@ -46,45 +46,45 @@ pub(super) struct Note {
     let height = lines.len().max(1) as f64 * NOTE_LINE_HEIGHT + 5.0;
     let area = Area::new(x, covered.iter().copied().fold(0.0, f64::max), width, height);
     covered.fill(area.bottom() + 5.0);
-    Note { area, font, lines, pin: anchor_x }
+    Note { area, font, lines, anchor_x }
 }
 
 pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius: f64) {
     let (fill, text_colour) = match severity {
         Severity::Plain => (Colour::Panel, Colour::Text),
         Severity::Good => (Colour::Good, Colour::OnClass),
-        Severity::Fault => (Colour::Panel, Colour::of(severity)),
+        Severity::Fault => (Colour::Panel, Colour::for_severity(severity)),
         Severity::Bad => (Colour::BadWash, Colour::Bad),
     };
-    if let Some(x) = note.pin {
+    if let Some(x) = note.anchor_x {
         canvas.circle(
             (x, note.area.middle().1),
             3.5,
-            Style::fill(if severity == Severity::Plain { Colour::Text } else { Colour::of(severity) }),
+            Style::fill(if severity == Severity::Plain { Colour::Text } else { Colour::for_severity(severity) }),
         );
     }
     canvas.rect(note.area, radius, outline(Style::fill(fill), severity));
     for (line_index, line) in note.lines.iter().enumerate() {
-        canvas.centred(
+        canvas.centred_text(
             (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE_HEIGHT * (line_index as f64 + 0.5)),
             note.font,
             text_colour,
             line,
         );
     }
-    canvas.take(note.area);
+    canvas.reserve(note.area);
 }
 
 pub(super) fn outline(style: Style, severity: Severity) -> Style {
     match severity {
         Severity::Plain => style.edge(Colour::Strong, 1.0),
         Severity::Good => style.edge(Colour::Good, 1.0),
-        Severity::Fault => style.edge(Colour::of(severity), 1.4).dash("4 2"),
+        Severity::Fault => style.edge(Colour::for_severity(severity), 1.4).dash("4 2"),
         Severity::Bad => style.edge(Colour::Bad, 2.5),
     }
 }
 
-/*>>legend_entry*/ pub(super) fn meaning(severity: Severity, language: Language) -> String {
+pub(super) fn legend_entry(severity: Severity, language: Language) -> String {
     match severity {
         Severity::Plain => String::new(),
         Severity::Good => translate!(language, "Filled: a success.", "实心：成功。"),

@@ -5,7 +5,7 @@ use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
-const BUDGET: WindowBudget = WindowBudget { whole: 240, part: super::PAGE, max: 400 };
+const BUDGET: WindowBudget = WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, max: 400 };
 const LANES_MAX: usize = 40;
 /// The number of lanes up to which idle lanes are shown too.
 const FEW_LANES: usize = 7;
@@ -16,7 +16,7 @@ const UNDELIVERED_MAX: usize = 40;
 /// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and spans refer to.
 pub(super) struct Scene<'r> {
     pub window: (i64, i64),
-    /*>>full_range*/ pub whole: (i64, i64),
+    pub full_range: (i64, i64),
     /// Indices into the recording's lanes, in ascending order.
     pub lanes: Vec<usize>,
     pub messages: Vec<&'r Message>,
@@ -25,7 +25,7 @@ pub(super) struct Scene<'r> {
     pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
     /// The time of the violation, if that is within the window.
-    /*>>violation_time*/ pub broken: Option<i64>,
+    pub violation_time: Option<i64>,
     pub undelivered_left_out: usize,
     pub others_left_out: usize,
 }
@@ -34,14 +34,19 @@ impl<'r> Scene<'r> {
     /// Selects the events to show. Returns `None` if no lane has any.
     pub fn new(recording: &'r Recording, cited: &'r [Mark], mut focus: Vec<i64>, options: &Options) -> Option<Self> {
         let exists = |lane: usize| lane < recording.lanes.len();
-        let mut messages: Vec<_> = recording.messages.iter().filter(|message| exists(message.from) && exists(message.to)).collect();
+        let mut messages: Vec<_> =
+            recording.messages.iter().filter(|message| exists(message.from) && exists(message.to)).collect();
         let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|mark| exists(mark.lane)).collect();
         let mut spans: Vec<_> = recording.spans.iter().filter(|span| exists(span.lane)).collect();
         let starts = messages.iter().map(|message| message.sent).chain(marks.iter().map(|mark| mark.at));
         let mut starts: Vec<_> = starts.chain(spans.iter().map(|span| span.from)).collect();
         starts.sort_unstable();
         let violation = recording.broken.as_ref().map(|violation| violation.at);
-        let ends = messages.iter().filter_map(|message| message.arrived).chain(spans.iter().map(|span| span.to)).chain(violation);
+        let ends = messages
+            .iter()
+            .filter_map(|message| message.arrived)
+            .chain(spans.iter().map(|span| span.to))
+            .chain(violation);
         let full_range = (violation.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
         let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Severity::Bad).map(|mark| mark.at);
         focus.extend(violation.or(first_bad));
@@ -59,10 +64,13 @@ impl<'r> Scene<'r> {
 
         // If not all lanes fit, prefer those with violations or faults, and take idle ones last.
         let max_lanes = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
-        let lanes_with_severity = |severity| marks.iter().filter(move |mark| mark.tone == severity).map(|mark| mark.lane);
+        let lanes_with_severity =
+            |severity| marks.iter().filter(move |mark| mark.tone == severity).map(|mark| mark.lane);
+        let lanes_by_priority = lanes_with_severity(Severity::Bad)
+            .chain(lanes_with_severity(Severity::Fault))
+            .chain(messages.iter().flat_map(|message| [message.from, message.to]));
         let lanes_by_priority =
-            lanes_with_severity(Severity::Bad).chain(lanes_with_severity(Severity::Fault)).chain(messages.iter().flat_map(|message| [message.from, message.to]));
-        let lanes_by_priority = lanes_by_priority.chain(marks.iter().map(|mark| mark.lane)).chain(spans.iter().map(|span| span.lane));
+            lanes_by_priority.chain(marks.iter().map(|mark| mark.lane)).chain(spans.iter().map(|span| span.lane));
         let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= FEW_LANES);
         let mut lanes = BTreeSet::new();
         for lane in lanes_by_priority.chain(idle) {
@@ -81,20 +89,21 @@ impl<'r> Scene<'r> {
         let lanes = lanes.into_iter().collect();
         let violation = violation.filter(|at| is_in_window(*at));
         let cause = |mark: &&Mark| {
-            let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(candidate, _)| ptr::eq(*candidate, *mark))?;
+            let (_, cause) =
+                recording.marks.iter().zip(&recording.causes).find(|(candidate, _)| ptr::eq(*candidate, *mark))?;
             let cause = recording.messages.get((*cause)?)?;
             messages.iter().position(|candidate| ptr::eq(*candidate, cause))
         };
         let causes = if recording.causes.is_empty() { Vec::new() } else { marks.iter().map(cause).collect() };
         Some(Self {
             window,
-            whole: full_range,
+            full_range,
             lanes,
             messages,
             marks,
             causes,
             spans,
-            broken: violation,
+            violation_time: violation,
             undelivered_left_out,
             others_left_out,
         })

@@ -31,13 +31,13 @@ pub(super) fn arrows(judged: &JudgedHistory, scene: &Scene) -> Vec<(Curve, Strin
 
 pub(super) fn draw_line(canvas: &mut Canvas, curve: Curve) {
     canvas.curve(curve, Style::line(Colour::Bad, 1.8));
-    canvas.head(point_at(curve, 0.92), curve[3], Colour::Bad);
+    canvas.arrowhead(point_at(curve, 0.92), curve[3], Colour::Bad);
 }
 
 pub(super) fn draw_label(canvas: &mut Canvas, curve: Curve, label: &str) {
     let font = Font::bold(11.5);
     let candidates = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|fraction| point_at(curve, fraction));
-    canvas.tag(&candidates, font, Colour::Bad, &font.cut(label, 90.0));
+    canvas.boxed_label(&candidates, font, Colour::Bad, &font.truncate(label, 90.0));
 }
 
 fn point_at([a, b, c, d]: Curve, t: f64) -> (f64, f64) {

@@ -1,7 +1,7 @@
 //! The bar that represents one operation: its shape, label and description.
 
 use super::JudgedHistory;
-use super::scene::{Bar, Scene, end};
+use super::scene::{Bar, Scene, end_time};
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
 use switchyard_history::{Access, Action, Operation, Outcome, Value};
@@ -18,9 +18,9 @@ const FEW_BARS: usize = 40;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     /// An operation that changes the state, drawn filled.
-    /*>>Mutating*/ Changes,
+    Mutating,
     /// An operation that changes nothing, drawn outlined.
-    /*>>ReadOnly*/ Looks,
+    ReadOnly,
     /// An operation that is never answered, or not by the time of the violation, drawn dashed.
     Open,
     /// A failed operation, drawn struck out.
@@ -30,15 +30,16 @@ pub(super) enum Kind {
 }
 
 pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
-    let operation = judged.words.operation(bar.operation);
-    let spans_violation = scene.line.is_some_and(|time| operation.called <= time && time < end(operation));
+    let operation = judged.labels.operation(bar.operation);
+    let spans_violation =
+        scene.violation_time.is_some_and(|time| operation.called <= time && time < end_time(operation));
     match operation.outcome {
         _ if judged.index.culprits.contains(&bar.operation) => Kind::Culprit,
         Outcome::Failed => Kind::Failed,
         Outcome::Unknown => Kind::Open,
-        Outcome::Ok(_) if spans_violation && bar.place.is_none() => Kind::Open,
-        Outcome::Ok(_) if changes_state(operation) => Kind::Changes,
-        Outcome::Ok(_) => Kind::Looks,
+        Outcome::Ok(_) if spans_violation && bar.order_position.is_none() => Kind::Open,
+        Outcome::Ok(_) if changes_state(operation) => Kind::Mutating,
+        Outcome::Ok(_) => Kind::ReadOnly,
     }
 }
 
@@ -52,16 +53,16 @@ pub(super) fn changes_state(operation: &Operation) -> bool {
 
 /// Returns the full label of `operation`, including the fencing token of a write.
 pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
-    let label = judged.words.label(operation);
+    let label = judged.labels.label(operation);
     match judged.index.tokens.get(&operation) {
-        Some((token, _)) => translate!(judged.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+        Some((token, _)) => translate!(judged.labels.language, "{label}, token {token}", "{label}, 令牌 {token}"),
         None => label,
     }
 }
 
 /// Returns the lines of the longest label that fits on `bar`, and whether that label is complete.
 pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
-    let labels = judged.words;
+    let labels = judged.labels;
     let operation = bar.operation;
     let max_width = label_area(scene, bar).width - 5.0;
     let full_label = label(judged, operation);
@@ -76,14 +77,14 @@ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<St
         forms.push([verb, operand].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
     }
     let complete_form_count = forms.len();
-    let operand = labels.object(operation);
+    let operand = labels.operand(operation);
     let value = labels.value(operation);
     forms.extend([labels.label(operation), operand.clone(), operand.replace(" = ", "=")].map(|line| vec![line]));
-    forms.extend((!labels.keyed).then(|| vec![value]));
+    forms.extend((!labels.shows_keys).then(|| vec![value]));
     let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= max_width);
     match forms.iter().position(fits) {
         Some(found) => (forms.swap_remove(found), found < complete_form_count),
-        None if max_width > 70.0 => (vec![FONT.cut(&full_label, max_width)], false),
+        None if max_width > 70.0 => (vec![FONT.truncate(&full_label, max_width)], false),
         None => (Vec::new(), false),
     }
 }
@@ -91,7 +92,7 @@ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<St
 /// Returns the area for a bar's label. If the violation line crosses the bar, this is the wider side.
 fn label_area(scene: &Scene, bar: &Bar) -> Area {
     let area = bar.area;
-    match scene.line.map(|time| scene.axis.x(time)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
+    match scene.violation_time.map(|time| scene.axis.x(time)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
         Some(x) if x > area.middle().0 => Area { width: x - area.x, ..area },
         Some(x) => Area { x, width: area.right() - x, ..area },
         None => area,
@@ -103,11 +104,12 @@ pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour)
     let background = Style::fill(Colour::Panel);
     let stroke_width = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (style, text_colour) = match kind {
-        Kind::Changes => (Style::fill(colour).edge(colour, stroke_width), Colour::OnClass),
-        Kind::Looks => (background.edge(colour, stroke_width), Colour::Text),
-        Kind::Open => {
-            (background.edge(if bar.place.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"), Colour::Soft)
-        }
+        Kind::Mutating => (Style::fill(colour).edge(colour, stroke_width), Colour::OnClass),
+        Kind::ReadOnly => (background.edge(colour, stroke_width), Colour::Text),
+        Kind::Open => (
+            background.edge(if bar.order_position.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"),
+            Colour::Soft,
+        ),
         Kind::Failed => (background.edge(Colour::Strong, 1.0), Colour::Soft),
         Kind::Culprit => (Style::fill(Colour::BadWash).edge(Colour::Bad, 3.0), Colour::Bad),
     };
@@ -118,19 +120,19 @@ pub(super) fn draw(canvas: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour)
     let (x, y) = label_area(scene, bar).middle();
     for (line_index, line) in lines.iter().enumerate() {
         let offset = line_index as f64 - (lines.len() - 1) as f64 / 2.0;
-        canvas.centred((x, y + offset * LINE_HEIGHT), FONT, text_colour, line);
+        canvas.centred_text((x, y + offset * LINE_HEIGHT), FONT, text_colour, line);
     }
-    canvas.take(area);
+    canvas.reserve(area);
 }
 
 pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
-    let labels = judged.words;
-    let language = judged.words.language;
+    let labels = judged.labels;
+    let language = judged.labels.language;
     let operation = labels.operation(bar.operation);
     let client = labels.client(bar.operation);
     let label = label(judged, bar.operation);
-    let from = labels.clock.moment(operation.called);
-    let to = labels.clock.moment(end(operation));
+    let from = labels.time_format.timestamp(operation.called);
+    let to = labels.time_format.timestamp(end_time(operation));
     let description = match operation.outcome {
         Outcome::Ok(_) => {
             translate!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
@@ -150,14 +152,19 @@ pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
             )
         }
     };
-    let order_sentence =
-        bar.place.map(|(number, _)| translate!(language, "Number {number} in the order.", "排在第 {number} 位。"));
+    let order_sentence = bar
+        .order_position
+        .map(|(number, _)| translate!(language, "Number {number} in the order.", "排在第 {number} 位。"));
     let role = match &judged.verdict.misfit {
-        Some(mismatch) if mismatch.operation == bar.operation => translate!(language, "It fits nowhere.", "它无处可排。"),
+        Some(mismatch) if mismatch.operation == bar.operation => {
+            translate!(language, "It fits nowhere.", "它无处可排。")
+        }
         _ if judged.index.culprits.contains(&bar.operation) => {
             translate!(language, "It violates the model.", "它违反了一致性模型。")
         }
-        _ if judged.index.names(bar.operation) => translate!(language, "The explanation names it.", "解释中提到了它。"),
+        _ if judged.index.is_mentioned(bar.operation) => {
+            translate!(language, "The explanation names it.", "解释中提到了它。")
+        }
         _ => String::new(),
     };
     language.paragraph([description, order_sentence.unwrap_or_default(), role])

@@ -17,7 +17,7 @@ pub(super) struct Fault<'r> {
 }
 
 pub(super) fn faults<'r>(recording: &'r Recording, judged: &JudgedHistory, scene: &Scene) -> Vec<Fault<'r>> {
-    let rows: Vec<_> = scene.rows.iter().map(|&client| judged.words.row(client)).collect();
+    let rows: Vec<_> = scene.rows.iter().map(|&client| judged.labels.row_heading(client)).collect();
     let is_shown =
         |span: &&Span| span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0;
     let fault = |span: &'r Span| {
@@ -29,12 +29,12 @@ pub(super) fn faults<'r>(recording: &'r Recording, judged: &JudgedHistory, scene
 
 impl Fault<'_> {
     pub fn stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
-        let labels = judged.words;
+        let labels = judged.labels;
         let span = self.span;
-        let client = labels.row(scene.rows[self.row]);
-        let text = shortened(span.text.of(labels.language), 300);
-        let from = labels.clock.moment(span.from);
-        let to = labels.clock.moment(span.to);
+        let client = labels.row_heading(scene.rows[self.row]);
+        let text = shortened(span.text.get(labels.language), 300);
+        let from = labels.time_format.timestamp(span.from);
+        let to = labels.time_format.timestamp(span.to);
         let sentence =
             translate!(labels.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
         Stop { id, row: self.row, at: span.from, sentence }
@@ -42,13 +42,18 @@ impl Fault<'_> {
 
     pub fn draw_line(&self, canvas: &mut Canvas, scene: &Scene, y: f64) {
         let ends = [self.span.from, self.span.to].map(|time| (scene.axis.x(time), y));
-        canvas.polyline(&ends, Style::line(Colour::of(Severity::Fault), 5.0).dash("2 3"));
+        canvas.polyline(&ends, Style::line(Colour::for_severity(Severity::Fault), 5.0).dash("2 3"));
     }
 
     pub fn draw_label(&self, canvas: &mut Canvas, judged: &JudgedHistory, scene: &Scene, y: f64) {
         let from = scene.axis.x(self.span.from);
         let to = scene.axis.x(self.span.to);
-        let label = FONT.cut(&shortened(self.span.text.of(judged.words.language), 60), (to - from).max(50.0));
-        canvas.tag(&[0.5, 0.3, 0.7].map(|fraction| (from + (to - from) * fraction, y)), FONT, Colour::of(Severity::Fault), &label);
+        let label = FONT.truncate(&shortened(self.span.text.get(judged.labels.language), 60), (to - from).max(50.0));
+        canvas.boxed_label(
+            &[0.5, 0.3, 0.7].map(|fraction| (from + (to - from) * fraction, y)),
+            FONT,
+            Colour::for_severity(Severity::Fault),
+            &label,
+        );
     }
 }

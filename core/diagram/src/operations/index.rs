@@ -61,7 +61,7 @@ impl HistoryIndex {
         index
     }
 
-    /*>>is_mentioned*/ pub fn names(&self, operation: usize) -> bool {
+    pub fn is_mentioned(&self, operation: usize) -> bool {
         self.culprits.contains(&operation) || self.witnesses.contains(&operation)
     }
 
@@ -114,7 +114,7 @@ fn colours(history: &History) -> Vec<Colour> {
     for operation in &history.operations {
         let values =
             keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Colour::Class7)].into());
-        let next = Colour::value(values.len() - 1);
+        let next = Colour::categorical(values.len() - 1);
         colours.push(value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)));
     }
     colours

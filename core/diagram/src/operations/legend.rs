@@ -10,12 +10,12 @@ use std::collections::BTreeSet;
 use switchyard_text::translate;
 
 pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) -> Vec<String> {
-    let language = judged.words.language;
+    let language = judged.labels.language;
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect();
     let explain = |kind| match kind {
-        Kind::Changes => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
-        Kind::Looks => translate!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
-        Kind::Open if scene.line.is_some() => {
+        Kind::Mutating => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
+        Kind::ReadOnly => translate!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
+        Kind::Open if scene.violation_time.is_some() => {
             translate!(language, "Dashed: no answer yet at the line.", "虚线框：到红线时尚无应答。")
         }
         Kind::Open => translate!(language, "Dashed: never answered.", "虚线框：没有应答。"),
@@ -31,7 +31,7 @@ pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) 
 }
 
 pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
-    let language = judged.words.language;
+    let language = judged.labels.language;
     let keys = judged.index.keys.len();
     let left_out = scene.left_out;
     let key = scene.key.filter(|_| keys > 1).map(key_name);
@@ -39,7 +39,7 @@ pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
         (!scene.axis.is_to_scale())
             .then(|| translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
         key.map(|key| translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
-        Some(window::describe(judged.words.clock, scene.window, scene.whole)),
+        Some(window::describe(judged.labels.time_format, scene.window, scene.full_range)),
         (left_out > 0)
             .then(|| translate!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
     ];

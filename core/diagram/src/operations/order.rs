@@ -17,7 +17,7 @@ pub(super) struct Point {
     pub number: usize,
     pub x: f64,
     /// Whether the point's number fits next to the previous number in its row.
-    /*>>number_fits*/ pub has_room: bool,
+    pub number_fits: bool,
 }
 
 /// A segment of the band, during which the object has one value.
@@ -31,9 +31,12 @@ pub(super) struct Interval {
 /// Returns `verdict` with its order stripped of the reads that are answered after the mismatched operation. The search includes them because they fit, but their results are unknown at the time of the violation, and the order is valid without them.
 pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
     let mut verdict = verdict.clone();
-    if let Some(violation_time) = verdict.misfit.as_ref().and_then(|mismatch| history.operations[mismatch.operation].answered) {
-        let is_relevant =
-            |operation: &Operation| changes_state(operation) || operation.answered.is_some_and(|at| at <= violation_time);
+    if let Some(violation_time) =
+        verdict.misfit.as_ref().and_then(|mismatch| history.operations[mismatch.operation].answered)
+    {
+        let is_relevant = |operation: &Operation| {
+            changes_state(operation) || operation.answered.is_some_and(|at| at <= violation_time)
+        };
         verdict.order.retain(|point| is_relevant(&history.operations[point.operation]));
     }
     verdict
@@ -43,14 +46,14 @@ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
 ///
 /// A verdict's points often share one time. Each is therefore placed midway between the results of two passes, which spread the points to the right and to the left. Both passes preserve the order and keep every point within its bar.
 pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
-    let position_of = |(bar_index, candidate): (usize, &Bar)| Some((candidate.place?, bar_index));
+    let position_of = |(bar_index, candidate): (usize, &Bar)| Some((candidate.order_position?, bar_index));
     let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(position_of).collect();
     placed.retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
     placed.sort_unstable();
-    let end = scene.line.map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));
+    let end = scene.violation_time.map_or(scene.axis.right, |violation_time| scene.axis.x(violation_time));
     let range = |&(_, bar): &(_, usize)| {
         let bar = &scene.bars[bar];
-        let is_open = judged.words.operation(bar.operation).answered.is_none();
+        let is_open = judged.labels.operation(bar.operation).answered.is_none();
         (bar.area.x, if is_open { end } else { bar.area.right().min(end) })
     };
     let mut ranges: Vec<_> = placed.iter().map(range).collect();
@@ -71,25 +74,27 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
         let free_from = &mut free_from[scene.bars[bar].row];
         let number_fits = x - half_width >= *free_from && x + half_width <= scene.axis.right + 4.0;
         *free_from = if number_fits { x + half_width + 1.0 } else { *free_from };
-        Point { bar, number, x, has_room: number_fits }
+        Point { bar, number, x, number_fits }
     };
     placed.into_iter().zip(ranges).map(point).collect()
 }
 
 /// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of each read-only operation to the colour of the state that it observes.
 pub(super) fn band(judged: &JudgedHistory, scene: &Scene, points: &[Point], colours: &mut [Colour]) -> Vec<Interval> {
-    let history = judged.words.history;
+    let history = judged.labels.history;
     let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else { return Vec::new() };
     let order = judged.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
     let order: Option<Vec<_>> = order.map(|point| Some((point.operation, point.at?))).collect();
-    let has_violation_line = scene.line.is_some_and(|violation_time| violation_time >= scene.window.0) && judged.verdict.caveat.is_none();
-    let Some(order) = order.filter(|order| has_violation_line || (scene.line.is_none() && !order.is_empty())) else {
+    let has_violation_line = scene.violation_time.is_some_and(|violation_time| violation_time >= scene.window.0)
+        && judged.verdict.caveat.is_none();
+    let Some(order) = order.filter(|order| has_violation_line || (scene.violation_time.is_none() && !order.is_empty()))
+    else {
         return Vec::new();
     };
     let segment = |from, colour, state: &Value| Interval {
         from,
         colour,
-        labels: [judged.words.state(key, state), judged.words.state(&Value::Nil, state)],
+        labels: [judged.labels.state(key, state), judged.labels.state(&Value::Nil, state)],
     };
     let mut state = history.start(key);
     let mut colour = Colour::Class7;
@@ -124,7 +129,7 @@ pub(super) fn band(judged: &JudgedHistory, scene: &Scene, points: &[Point], colo
 pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area: Area) {
     let font = Font::bold(12.0);
     let middle = area.middle().1;
-    canvas.text((0.0, middle), ROW_FONT, Colour::Text, &ROW_FONT.cut(name, area.x - 8.0));
+    canvas.text((0.0, middle), ROW_FONT, Colour::Text, &ROW_FONT.truncate(name, area.x - 8.0));
     let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
     for (segment, to) in band.iter().zip(ends) {
         let width = to.min(area.right()) - segment.from;
@@ -133,7 +138,7 @@ pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area
         if let Some(label) =
             segment.labels.iter().find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
         {
-            canvas.centred(area.middle(), font, Colour::OnClass, label);
+            canvas.centred_text(area.middle(), font, Colour::OnClass, label);
         }
     }
 }
@@ -141,8 +146,8 @@ pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area
 pub(super) fn draw_number(canvas: &mut Canvas, middle: (f64, f64), number: usize) {
     let area = Area::around(middle, number_width(number), NUMBER_HEIGHT);
     canvas.rect(area, NUMBER_HEIGHT / 2.0, Style::fill(Colour::Text));
-    canvas.centred(middle, NUMBER_FONT, Colour::Panel, &number.to_string());
-    canvas.take(area);
+    canvas.centred_text(middle, NUMBER_FONT, Colour::Panel, &number.to_string());
+    canvas.reserve(area);
 }
 
 fn number_width(number: usize) -> f64 {

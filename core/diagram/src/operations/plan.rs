@@ -28,7 +28,7 @@ impl RowLayout {
     /// Lays out the rows, and sets the y coordinate and height of each bar in `scene`.
     pub fn new(judged: &JudgedHistory, scene: &mut Scene) -> Self {
         let points = order::points(judged, scene);
-        let numbers_fit = points.iter().filter(|point| point.has_room).count() * 4 >= points.len() * 3;
+        let numbers_fit = points.iter().filter(|point| point.number_fits).count() * 4 >= points.len() * 3;
         let has_numbers =
             (numbers_fit || scene.bars.len() <= FEW_BARS) && !points.is_empty() && scene.rows.len() <= FEW_ROWS;
         let (mut labels, is_label_complete): (Vec<_>, Vec<_>) =
@@ -37,10 +37,11 @@ impl RowLayout {
         let has_labels = (numbers_fit && labels_fit) || labels.len() <= FEW_BARS;
         let mut callouts = Vec::new();
         for (bar_index, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
-            let is_mentioned = judged.index.names(bar.operation);
+            let is_mentioned = judged.index.is_mentioned(bar.operation);
             let is_culprit = judged.index.culprits.contains(&bar.operation);
             // The fill of a bar distinguishes a write from a read, but any other verb has to be spelled out.
-            let is_read_or_write = matches!(judged.words.operation(bar.operation).action, Action::Read | Action::Write(_));
+            let is_read_or_write =
+                matches!(judged.labels.operation(bar.operation).action, Action::Read | Action::Write(_));
             let is_unclear = is_label_complete.len() <= FEW_BARS && (lines.is_empty() || !is_read_or_write);
             if !is_label_complete[bar_index] && (is_mentioned || is_unclear) {
                 callouts.push((!is_culprit, !is_mentioned, bar_index));
@@ -51,7 +52,7 @@ impl RowLayout {
         }
         callouts.sort_unstable();
         let callouts = callouts.into_iter().map(|(.., bar_index)| bar_index).collect();
-        let top = if scene.line.is_some() { 22.0 } else { 0.0 };
+        let top = if scene.violation_time.is_some() { 22.0 } else { 0.0 };
         let mut layout = Self { points, has_numbers, labels, callouts, rows: Vec::new(), top, bottom: top };
         layout.stack_rows(judged, scene);
         layout

@@ -17,7 +17,7 @@ pub(super) struct Scene<'h> {
     /// The key that is shown; `None` if all keys are.
     pub key: Option<&'h Value>,
     pub window: (i64, i64),
-    /*>>full_range*/ pub whole: (i64, i64),
+    pub full_range: (i64, i64),
     /// The client index of each row, from top to bottom.
     pub rows: Vec<usize>,
     /// The bars, in order of call time.
@@ -26,30 +26,30 @@ pub(super) struct Scene<'h> {
     pub left_out: usize,
     pub axis: Axis,
     /// The response time after which no valid order exists.
-    /*>>violation_time*/ pub line: Option<i64>,
+    pub violation_time: Option<i64>,
 }
 
 pub(super) struct Bar {
     pub operation: usize,
     pub row: usize,
     /// The operation's position in the verdict's order, counted from 1, and the time at which it takes effect.
-    /*>>order_position*/ pub place: Option<(usize, Option<i64>)>,
+    pub order_position: Option<(usize, Option<i64>)>,
     /// The bar's rectangle. Its y coordinate and height are set later, when the rows are laid out.
     pub area: Area,
 }
 
 impl<'h> Scene<'h> {
     pub fn new(judged: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
-        let operations = &judged.words.history.operations;
+        let operations = &judged.labels.history.operations;
         let index = judged.index;
         let key = judged.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
         let candidates: Vec<_> = (0..operations.len()).filter(is_shown).collect();
         let mut starts: Vec<_> = candidates.iter().map(|&operation| operations[operation].called).collect();
         starts.sort_unstable();
-        let ends = candidates.iter().map(|&operation| end(&operations[operation]));
+        let ends = candidates.iter().map(|&operation| end_time(&operations[operation]));
         let full_range = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = WindowBudget { whole: 120, part: super::page_size(width), max: BARS_MAX };
+        let budget = WindowBudget { show_all_max: 120, page_size: super::page_size(width), max: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { judged.focus() } else { Vec::new() };
         let window = budget.window(&starts, full_range, &focus, options.window);
 
@@ -61,28 +61,30 @@ impl<'h> Scene<'h> {
         let is_inside = |&operation: &usize| {
             let effect = order_positions[operation].and_then(|(_, at)| at).unwrap_or(i64::MIN);
             let Operation { called, answered, .. } = operations[operation];
-            let last = answered.unwrap_or(if index.names(operation) { i64::MAX } else { effect.max(called) });
+            let last = answered.unwrap_or(if index.is_mentioned(operation) { i64::MAX } else { effect.max(called) });
             let only_touches = called == window.1 && window.1 < full_range.1 && window.0 < window.1;
             called <= window.1 && last >= window.0 && !only_touches
         };
         let in_window: Vec<_> = candidates.into_iter().filter(is_inside).collect();
         let (rows, visible) = select_visible(judged, &in_window);
 
-        let names = rows.iter().map(|&client| judged.words.row(client)).chain([judged.band_name(key)]);
+        let names = rows.iter().map(|&client| judged.labels.row_heading(client)).chain([judged.band_name(key)]);
         let left = names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
         let axis = axis(judged, &visible, window, (left, width - 4.0));
         let row = |operation: usize| rows.partition_point(|client| *client < operations[operation].client);
         let bar = |&operation: &usize| Bar {
             operation,
             row: row(operation),
-            place: order_positions[operation],
+            order_position: order_positions[operation],
             area: Area::default(),
         };
         let mismatch = judged.verdict.misfit.as_ref().map(|mismatch| mismatch.operation).filter(is_shown);
-        let violation_time = mismatch.filter(|_| judged.consistency == Consistency::Linearizable).map(|operation| end(&operations[operation]));
+        let violation_time = mismatch
+            .filter(|_| judged.consistency == Consistency::Linearizable)
+            .map(|operation| end_time(&operations[operation]));
         let bars = visible.iter().map(bar).collect();
         let left_out = in_window.len() - visible.len();
-        let mut scene = Self { key, window, whole: full_range, rows, bars, left_out, axis, line: violation_time };
+        let mut scene = Self { key, window, full_range, rows, bars, left_out, axis, violation_time };
         scene.extend_open_bars(operations);
         scene
     }
@@ -101,17 +103,18 @@ impl<'h> Scene<'h> {
     }
 }
 
-/*>>end_time*/ pub(super) fn end(operation: &Operation) -> i64 {
+pub(super) fn end_time(operation: &Operation) -> i64 {
     operation.answered.unwrap_or(operation.called)
 }
 
 /// Returns the clients and operations to draw. Operations that the caption mentions have priority.
 fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, Vec<usize>) {
-    let (mentioned, others): (Vec<_>, Vec<_>) = in_window.iter().partition(|&&operation| judged.index.names(operation));
+    let (mentioned, others): (Vec<_>, Vec<_>) =
+        in_window.iter().partition(|&&operation| judged.index.is_mentioned(operation));
     let mut rows = BTreeSet::new();
     let mut visible = Vec::new();
     for operation in mentioned.into_iter().chain(others) {
-        let client = judged.words.operation(operation).client;
+        let client = judged.labels.operation(operation).client;
         if visible.len() < BARS_MAX + ROWS_MAX && (rows.len() < ROWS_MAX || rows.contains(&client)) {
             rows.insert(client);
             visible.push(operation);
@@ -123,16 +126,24 @@ fn select_visible(judged: &JudgedHistory, in_window: &[usize]) -> (Vec<usize>, V
 
 /// Builds the time axis, which is to scale unless long pauses would make the bars too narrow. The same bars overlap either way.
 fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
-    let operations = &judged.words.history.operations;
+    let operations = &judged.labels.history.operations;
     let answered = || shown.iter().filter_map(|&index| Some([operations[index].called, operations[index].answered?]));
     let lower_quartile_width = |axis: &Axis| {
         let mut widths: Vec<_> = answered().map(|[from, to]| axis.x(to) - axis.x(from)).collect();
         widths.sort_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
-    let intervals: Vec<_> = shown.iter().map(|&index| [operations[index].called, end(&operations[index])]).collect();
+    let intervals: Vec<_> =
+        shown.iter().map(|&index| [operations[index].called, end_time(&operations[index])]).collect();
     let to_scale = Axis::to_scale(window, edges);
-    let even = Axis::even(&intervals, window, edges);
-    let min_width = if judged.words.keyed || judged.words.history.model == Model::Transactions { 90.0 } else { 54.0 };
-    if lower_quartile_width(&to_scale) < min_width && lower_quartile_width(&even) > 1.4 * lower_quartile_width(&to_scale) { even } else { to_scale }
+    let even = Axis::evenly_spaced(&intervals, window, edges);
+    let min_width =
+        if judged.labels.shows_keys || judged.labels.history.model == Model::Transactions { 90.0 } else { 54.0 };
+    if lower_quartile_width(&to_scale) < min_width
+        && lower_quartile_width(&even) > 1.4 * lower_quartile_width(&to_scale)
+    {
+        even
+    } else {
+        to_scale
+    }
 }

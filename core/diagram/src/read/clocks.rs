@@ -17,7 +17,7 @@ pub(super) type Clock = BTreeMap<String, u64>;
 #[derive(Default)]
 pub(super) struct Log {
     /// The index of each host name that occurs in a clock, assigned in order of first appearance.
-    /*>>host_indices*/ numbers: BTreeMap<String, usize>,
+    host_indices: BTreeMap<String, usize>,
     /// The index in `events`, keyed by the event's host and that host's entry in its clock.
     by_count: BTreeMap<(usize, u64), usize>,
     events: Vec<Event>,
@@ -30,7 +30,7 @@ struct Event {
     /// The sum of the clock's entries, which is greater than that of every causally earlier event.
     clock_sum: u128,
     text: String,
-    /*>>position*/ place: Place,
+    position: Place,
 }
 
 impl Event {
@@ -48,28 +48,28 @@ impl Log {
             ));
         };
         let mut host_index = |name: String| {
-            let next = self.numbers.len();
-            *self.numbers.entry(name).or_insert(next)
+            let next = self.host_indices.len();
+            *self.host_indices.entry(name).or_insert(next)
         };
         let host = host_index(name.to_owned());
         let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (host_index(name), count)).collect();
         clock.sort_unstable();
         if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
-            let line = self.events[first].place.line;
+            let line = self.events[first].position.line;
             return Err(error(
                 position,
                 format!("{name} has counted {local_count} in line {line} already: expected each count once"),
             ));
         }
         let clock_sum = clock.iter().map(|(_, count)| u128::from(*count)).sum();
-        self.events.push(Event { host, clock, clock_sum, text, place: position });
+        self.events.push(Event { host, clock, clock_sum, text, position });
         Ok(())
     }
 
     pub fn into_recording(self) -> Result<Recording, Error> {
         let mut recording = Recording { scale: Scale::Steps, ..Recording::default() };
-        let names: BTreeMap<_, _> = self.numbers.iter().map(|(name, host_index)| (*host_index, name)).collect();
+        let names: BTreeMap<_, _> = self.host_indices.iter().map(|(name, host_index)| (*host_index, name)).collect();
         let mut lanes = BTreeMap::new();
         for event in &self.events {
             lanes.entry(event.host).or_insert_with(|| {
@@ -82,14 +82,15 @@ impl Log {
         let mut times = vec![0; order.len()];
         for index in order {
             let event = &self.events[index];
-            let previous = self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
+            let previous =
+                self.by_count.range((event.host, 0)..(event.host, event.clock_entry(event.host))).next_back();
             let previous = previous.map(|(_, &previous)| previous);
             let senders = self.senders(event, previous.map(|previous| &self.events[previous]));
             let causes = || previous.iter().chain(&senders);
             if let Some(&cause) = causes().find(|&&cause| !is_after(event, &self.events[cause])) {
-                let line = self.events[cause].place.line;
+                let line = self.events[cause].position.line;
                 return Err(error(
-                    event.place,
+                    event.position,
                     format!("this event follows that of line {line}: expected a later clock than there"),
                 ));
             }

@@ -14,7 +14,7 @@ pub(super) struct Expression {
     pub regex: Regex,
     /// A close upper bound on the compiled size of `regex`.
     bytes: u64,
-    /*>>position*/ place: Place,
+    position: Place,
 }
 
 impl Expression {
@@ -27,12 +27,12 @@ impl Expression {
             return Err(error(position, TOO_LONG));
         }
         let mut sizes = std::iter::successors(Some(256), |size| (*size < BYTES_MAX).then_some(size + size / 4));
-        Ok(Self { regex, bytes: sizes.find(|size| build(*size).is_ok()).unwrap_or(BYTES_MAX) as u64, place: position })
+        Ok(Self { regex, bytes: sizes.find(|size| build(*size).is_ok()).unwrap_or(BYTES_MAX) as u64, position })
     }
 
     /// Deducts the cost of matching `text` from `budget` and returns the regex, or an error if the budget is exhausted.
-    /*>>charge*/ pub fn paid(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
-        *budget = budget.checked_sub(self.bytes * text.len() as u64).ok_or_else(|| error(self.place, TOO_LONG))?;
+    pub fn charge(&self, text: &str, budget: &mut u64) -> Result<&Regex, Error> {
+        *budget = budget.checked_sub(self.bytes * text.len() as u64).ok_or_else(|| error(self.position, TOO_LONG))?;
         Ok(&self.regex)
     }
 }

@@ -100,7 +100,9 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
         let Export { resources, result } = export.map_err(|cause| json_error(text, START, &cause))?;
         for resource in resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources)) {
-            records.extend(resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|record| (services.len(), record)));
+            records.extend(
+                resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|record| (services.len(), record)),
+            );
             services.push(service(&resource.resource));
         }
     }
@@ -134,7 +136,13 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
         if record.end.is_none() {
             text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
         }
-        recording.spans.push(Span { lane, from: record.start.0 - origin, to: end(record) - origin, text, tone: severity });
+        recording.spans.push(Span {
+            lane,
+            from: record.start.0 - origin,
+            to: end(record) - origin,
+            text,
+            tone: severity,
+        });
         recording.marks.extend(record.events.iter().map(|event| {
             let severity = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
             Mark { lane, at: event.time.0 - origin, text: Text::untranslated(sanitised(&event.name)), tone: severity }

@@ -28,10 +28,17 @@ impl Recording {
         let severity_name = |severity: Severity| SEVERITIES[severity as usize].0;
         let lanes = json!(self.lanes);
         let facts = lines(&self.facts, |fact| json!([fact.en, fact.zh]));
-        let violation = json!(self.broken.as_ref().map(|violation| json!([violation.at, violation.text.en, violation.text.zh])));
-        let marks = lines(&self.marks, |mark| json!([mark.lane, mark.at, severity_name(mark.tone), mark.text.en, mark.text.zh]));
-        let spans = lines(&self.spans, |span| json!([span.lane, span.from, severity_name(span.tone), span.text.en, span.text.zh, span.to]));
-        let messages = lines(&self.messages, |message| json!([message.from, message.to, message.sent, message.arrived, message.label]));
+        let violation =
+            json!(self.broken.as_ref().map(|violation| json!([violation.at, violation.text.en, violation.text.zh])));
+        let marks = lines(&self.marks, |mark| {
+            json!([mark.lane, mark.at, severity_name(mark.tone), mark.text.en, mark.text.zh])
+        });
+        let spans = lines(&self.spans, |span| {
+            json!([span.lane, span.from, severity_name(span.tone), span.text.en, span.text.zh, span.to])
+        });
+        let messages = lines(&self.messages, |message| {
+            json!([message.from, message.to, message.sent, message.arrived, message.label])
+        });
         let lists = format!("\"marks\":[{marks}],\n\"spans\":[{spans}],\n\"messages\":[{messages}]");
         format!("{{{KEY}:1,\"lanes\":{lanes},\"broken\":{violation},\n\"facts\":[{facts}],\n{lists}}}\n")
     }
@@ -49,7 +56,8 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
     for list in ["lanes", "facts", "marks", "spans", "messages"] {
         for (index, row) in file[list].as_array().into_iter().flatten().enumerate() {
-            let invalid_entry = || error(START, format!("entry {} of {list} is not as `switchyard test` writes it", index + 1));
+            let invalid_entry =
+                || error(START, format!("entry {} of {list} is not as `switchyard test` writes it", index + 1));
             add(&mut recording, list, row).ok_or_else(invalid_entry)?;
         }
     }

@@ -6,7 +6,7 @@
 
 use super::clocks::{Clock, Log};
 use super::expression::{Expression, WORK_MAX};
-use super::{START, Selection, error, json_error, place_in, sanitised, skipped_lines_note};
+use super::{START, Selection, error, json_error, position_at, sanitised, skipped_lines_note};
 use crate::{Recording, text};
 use regex_lite::Regex;
 use serde_json::Value;
@@ -18,13 +18,13 @@ use switchyard_history::{Error, Place};
 const HEAD_LINES_MAX: usize = 200;
 const EVENT_LINES_MAX: usize = 16;
 /// The first line of Switchyard's own logs. It describes the default layout, which is parsed without a regex and thus without the limit on matching cost.
-/*>>SWITCHYARD_EXPRESSION*/ const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
+const SWITCHYARD_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 struct Event {
     host: String,
     clock: Clock,
     text: String,
-    /*>>position*/ place: Place,
+    position: Place,
     /// The lines that the event occupies, counted from 0.
     lines: Range<usize>,
 }
@@ -34,7 +34,7 @@ struct Event {
 struct Parsed {
     events: Vec<Event>,
     /// The number of header lines, which hold the log's regular expressions.
-    /*>>header_lines*/ head: usize,
+    header_lines: usize,
     /// The lines that match the log's own expression for the start of an execution.
     delimiters: Vec<usize>,
 }
@@ -49,8 +49,8 @@ pub(super) fn is_log(text: &str) -> bool {
 pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let lines: Vec<_> = text.lines().collect();
     let parsed = match selection.pattern.as_deref().or(lines.first().copied().filter(|line| is_expression(line))) {
-        Some(OWN_EXPRESSION) if lines.starts_with(&[OWN_EXPRESSION, ""]) => {
-            Parsed { events: parse_by_layout(&lines)?, head: 2, ..Parsed::default() }
+        Some(SWITCHYARD_EXPRESSION) if lines.starts_with(&[SWITCHYARD_EXPRESSION, ""]) => {
+            Parsed { events: parse_by_layout(&lines)?, header_lines: 2, ..Parsed::default() }
         }
         Some(pattern) => parse_by_expression(&lines, pattern)?,
         None => Parsed { events: parse_by_layout(&lines)?, ..Parsed::default() },
@@ -66,7 +66,7 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
         return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
     }
     let mut log = Log::default();
-    for Event { host, clock, text, place: position, .. } in executions.swap_remove(selection.execution) {
+    for Event { host, clock, text, position, .. } in executions.swap_remove(selection.execution) {
         log.push(&host, clock, text, position)?;
     }
     let mut recording = log.into_recording()?;
@@ -88,7 +88,10 @@ fn is_banner(line: &str) -> bool {
 fn unused_lines(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
     let mut is_used: Vec<_> = lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
     let event_lines = parsed.events.iter().flat_map(|event| event.lines.clone());
-    (0..parsed.head).chain(parsed.delimiters.iter().copied()).chain(event_lines).for_each(|line| is_used[line] = true);
+    (0..parsed.header_lines)
+        .chain(parsed.delimiters.iter().copied())
+        .chain(event_lines)
+        .for_each(|line| is_used[line] = true);
     (1..).zip(is_used).filter(|(_, is_used)| !is_used).map(|(number, _)| number).collect()
 }
 
@@ -97,14 +100,15 @@ fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> 
     if !has_explicit_delimiters {
         delimiters.extend((0..lines.len()).filter(|&line| is_banner(lines[line])));
     }
-    let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.place.line);
+    let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.position.line);
     let host_counter = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
     let mut executions = Vec::<Vec<Event>>::new();
     let mut seen_counters = BTreeSet::new();
     let mut events = events.into_iter().peekable();
     while let Some(number) = events.peek().map(section_of) {
         let section: Vec<_> = std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
-        let is_new = has_explicit_delimiters || section.iter().any(|event| seen_counters.contains(&host_counter(event)));
+        let is_new =
+            has_explicit_delimiters || section.iter().any(|event| seen_counters.contains(&host_counter(event)));
         if is_new {
             seen_counters.clear();
         }
@@ -124,7 +128,7 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split_host(line) else { continue };
-        let position = place_in(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
+        let position = position_at(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
         // An event's text may contain JSON too, so a parse error counts only if the JSON looks like a clock.
         let is_clock = json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
         let (clock, rest) = match parse_clock(json) {
@@ -134,16 +138,16 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
         };
         hosts.extend(clock.keys().cloned());
         let is_below = *text_is_below.get_or_insert(first == Some(number));
-let text_line = if !rest.trim().is_empty() {
-number
-} else if is_below {
-(number + 1).min(lines.len() - 1)
-} else {
-number.saturating_sub(1)
-};
+        let text_line = if !rest.trim().is_empty() {
+            number
+        } else if is_below {
+            (number + 1).min(lines.len() - 1)
+        } else {
+            number.saturating_sub(1)
+        };
         let text = if text_line == number { rest } else { lines[text_line] };
         let lines = text_line.min(number)..text_line.max(number) + 1;
-        events.push(Event { host: host.to_owned(), clock, text: event_text(text), place: position, lines });
+        events.push(Event { host: host.to_owned(), clock, text: event_text(text), position, lines });
     }
     Ok(events)
 }
@@ -157,23 +161,27 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
     }
     let lines_from = |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
-    let mut parsed = Parsed { head: lines.first().map_or(0, |line| is_expression(line).into()), ..Parsed::default() };
+    let mut parsed =
+        Parsed { header_lines: lines.first().map_or(0, |line| is_expression(line).into()), ..Parsed::default() };
     let mut delimiter = None;
-    if let Some(second) = lines.get(1).filter(|_| parsed.head == 1) {
+    if let Some(second) = lines.get(1).filter(|_| parsed.header_lines == 1) {
         // A file that was put together by hand may lack the second line.
         let is_blank = second.trim().is_empty();
         let excerpt = lines_from(1);
-        if is_blank || !expression.paid(&excerpt, &mut budget)?.is_match(&excerpt) {
+        if is_blank || !expression.charge(&excerpt, &mut budget)?.is_match(&excerpt) {
             delimiter = (!is_blank).then(|| Expression::new(second, Place { line: 2, column: 1 })).transpose()?;
-            parsed.head = 2;
+            parsed.header_lines = 2;
         }
     }
-    let mut number = parsed.head;
+    let mut number = parsed.header_lines;
     while let Some(line) = lines.get(number) {
         let excerpt = lines_from(number);
-        if delimiter.as_ref().map_or(Ok(false), |separator| separator.paid(line, &mut budget).map(|regex| regex.is_match(line)))? {
+        if delimiter
+            .as_ref()
+            .map_or(Ok(false), |separator| separator.charge(line, &mut budget).map(|regex| regex.is_match(line)))?
+        {
             parsed.delimiters.push(number);
-        } else if let Some(event) = event_at(expression.paid(&excerpt, &mut budget)?, &excerpt, number)? {
+        } else if let Some(event) = event_at(expression.charge(&excerpt, &mut budget)?, &excerpt, number)? {
             number = event.lines.end - 1;
             parsed.events.push(event);
         }
@@ -185,17 +193,20 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
 /// Parses the event that begins in the first line of `excerpt`, which is line `number` of the log.
 fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<Event>, Error> {
     let first = excerpt.find('\n').unwrap_or(excerpt.len());
-    let captures = expression.captures(excerpt).filter(|captures| captures.get(0).is_some_and(|full_match| full_match.start() <= first));
-    let Some((captures, json)) = captures.and_then(|captures| captures.name("clock").map(|json| (captures, json))) else {
+    let captures = expression
+        .captures(excerpt)
+        .filter(|captures| captures.get(0).is_some_and(|full_match| full_match.start() <= first));
+    let Some((captures, json)) = captures.and_then(|captures| captures.name("clock").map(|json| (captures, json)))
+    else {
         return Ok(None);
     };
-    let position = place_in(excerpt, Place { line: number + 1, column: 1 }, json.start());
+    let position = position_at(excerpt, Place { line: number + 1, column: 1 }, json.start());
     // TLA+ traces have their clocks within strings.
     let json = json.as_str().replace("\\\"", "\"");
     let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, position, &cause))?;
     let group = |name| captures.name(name).map_or("", |group| group.as_str());
     let lines = number..number + captures[0].trim_end_matches('\n').matches('\n').count() + 1;
-    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), place: position, lines }))
+    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), position, lines }))
 }
 
 /// Splits `line` into the host before the first brace and the rest from that brace on. Strips the brackets and path that some loggers put around a host.

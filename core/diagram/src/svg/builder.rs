@@ -21,11 +21,11 @@ pub struct SvgBuilder {
 impl SvgBuilder {
     /// Creates a builder for a standalone file, which [`SvgBuilder::finish`] returns.
     pub fn new(colour_scheme: ColourScheme) -> Self {
-        Self { colour_scheme: Some(colour_scheme), ..Self::painting(colour_scheme.paint()) }
+        Self { colour_scheme: Some(colour_scheme), ..Self::with_palette(colour_scheme.paint()) }
     }
 
     /// Creates a builder that resolves colours with `paint`, such as [`Colour::variable`], and emits no CSS classes.
-    /*>>with_palette*/ pub fn painting(paint: fn(Colour) -> &'static str) -> Self {
+    pub fn with_palette(paint: fn(Colour) -> &'static str) -> Self {
         Self { paint, colour_scheme: None, elements: Vec::new(), fills: BTreeSet::new(), strokes: BTreeSet::new() }
     }
 
@@ -65,7 +65,7 @@ impl SvgBuilder {
     }
 
     /// Draws an arrowhead at `(x, y)` that points away from `from`. An SVG marker would need an ID, which could clash between two pictures in a page.
-    /*>>arrowhead*/ pub fn head(&mut self, from: (f64, f64), (x, y): (f64, f64), colour: Colour) {
+    pub fn arrowhead(&mut self, from: (f64, f64), (x, y): (f64, f64), colour: Colour) {
         let (dx, dy) = (x - from.0, y - from.1);
         let length = (dx * dx + dy * dy).sqrt().max(0.01);
         let (dx, dy) = (dx / length, dy / length);
@@ -90,17 +90,17 @@ impl SvgBuilder {
 
     /// Draws one line of text on the baseline `y`.
     pub fn text(&mut self, x: f64, y: f64, text_style: TextStyle, text: &str) {
-        self.text_element(Element::saying("text", text), (x, y), text_style, Style::fill(text_style.colour));
+        self.text_element(Element::with_text("text", text), (x, y), text_style, Style::fill(text_style.colour));
     }
 
     /// Draws one line of text with a halo in the `background` colour, which hides lines close to the glyphs.
-    /*>>haloed_text*/ pub fn haloed(&mut self, at: (f64, f64), text_style: TextStyle, background: Colour, text: &str) {
-        let text = Element::saying("text", text).with("stroke-linejoin", "round").with("paint-order", "stroke");
+    pub fn haloed_text(&mut self, at: (f64, f64), text_style: TextStyle, background: Colour, text: &str) {
+        let text = Element::with_text("text", text).with("stroke-linejoin", "round").with("paint-order", "stroke");
         self.text_element(text, at, text_style, Style::fill(text_style.colour).edge(background, 3.0));
     }
 
     /// Wraps the output of `draw` in a group that is translated by `(x, y)` and scaled by `scale`.
-    /*>>transformed*/ pub fn moved(&mut self, x: f64, y: f64, scale: f64, draw: impl FnOnce(&mut Self)) {
+    pub fn transformed(&mut self, x: f64, y: f64, scale: f64, draw: impl FnOnce(&mut Self)) {
         let mut transform = format!("translate({} {})", number(x), number(y));
         if scale != 1.0 {
             let _ = write!(transform, " scale({}e-2)", number(scale * 100.0));
@@ -117,7 +117,7 @@ impl SvgBuilder {
     pub fn within(&mut self, parent: Element, draw: impl FnOnce(&mut Self)) {
         let first = self.count();
         draw(self);
-        self.gather(first, parent);
+        self.group_from(first, parent);
     }
 
     /// Returns the number of top-level elements so far, for [`SvgBuilder::group_from`].
@@ -126,7 +126,7 @@ impl SvgBuilder {
     }
 
     /// Moves the elements from index `first` on into `parent`, and adds `parent` instead.
-    /*>>group_from*/ pub fn gather(&mut self, first: usize, mut parent: Element) {
+    pub fn group_from(&mut self, first: usize, mut parent: Element) {
         parent.children.extend(self.elements.drain(first..));
         self.elements.push(parent);
     }

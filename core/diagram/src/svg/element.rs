@@ -22,7 +22,7 @@ impl Element {
     }
 
     /// Creates an element that contains only `text`.
-    /*>>with_text*/ pub fn saying(name: &'static str, text: &str) -> Self {
+    pub fn with_text(name: &'static str, text: &str) -> Self {
         Self { name, text: text.to_owned(), ..Self::default() }
     }
 

@@ -25,7 +25,7 @@ impl Font {
     }
 
     /// Returns `text`, truncated with an ellipsis if it is wider than `max_width`.
-    /*>>truncate*/ pub fn cut(self, text: &str, max_width: f64) -> String {
+    pub fn truncate(self, text: &str, max_width: f64) -> String {
         if self.width(text) <= max_width {
             return text.to_owned();
         }
@@ -47,15 +47,14 @@ impl Font {
             lines.push(line.trim_end().to_owned());
             rest = after.trim_start();
         }
-        lines.extend((!rest.is_empty()).then(|| self.cut(rest, max_width)));
+        lines.extend((!rest.is_empty()).then(|| self.truncate(rest, max_width)));
         lines
     }
 
     /// Wraps `text` like [`Self::wrap`], but balances a two-line result so that the second line is not a short remainder.
     pub fn wrap_evenly(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let lines = self.wrap(text, max_width, max_lines);
-        let longest_word =
-            text.split(|ch| ch == ' ' || is_wide(ch)).map(|word| self.width(word)).fold(0.0, f64::max);
+        let longest_word = text.split(|ch| ch == ' ' || is_wide(ch)).map(|word| self.width(word)).fold(0.0, f64::max);
         let balanced = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(max_width), max_lines);
         if lines.len() == 2 && balanced.len() == 2 { balanced } else { lines }
     }

@@ -1,6 +1,6 @@
 //! Tests of the captions that explain verdicts.
 
-use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, timed};
+use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, judged_in_microseconds};
 use std::collections::BTreeSet;
 use switchyard_diagram::Language::{En, Zh};
 use switchyard_diagram::{Judged, View, ViolatedProperty, definition_of, read, text};
@@ -8,7 +8,7 @@ use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
 fn stale_read_caption_rules_out_each_source_of_the_value() {
-    let caption = timed(STALE).story(En);
+    let caption = judged_in_microseconds(STALE).caption(En);
     assert_eq!(caption.holds, Some(false));
     assert_eq!(&*caption.headline, "Not linearizable: B reads 2 after it has read 3.");
     assert_eq!(caption.summary, "The first 10 operations have a valid order. The next fits nowhere.");
@@ -18,7 +18,7 @@ fn stale_read_caption_rules_out_each_source_of_the_value() {
         "2 from another write? No: no other operation writes 2.",
     ];
     assert_eq!(reasons, expected);
-    assert_eq!(timed(STALE).story(Zh).headline, "不满足线性一致性：B 读到 3 之后又读到 2。");
+    assert_eq!(judged_in_microseconds(STALE).caption(Zh).headline, "不满足线性一致性：B 读到 3 之后又读到 2。");
 }
 
 #[test]
@@ -43,31 +43,31 @@ fn the_headline_gives_the_plainest_reason() {
         (WRITE_SKEW, "snapshot-isolation", "Snapshot isolated."),
     ];
     for (history, consistency, headline) in cases {
-        assert_eq!(judged(history, consistency).story(En).headline, headline);
+        assert_eq!(judged(history, consistency).caption(En).headline, headline);
     }
 }
 
 #[test]
 fn other_writes_are_ruled_out_only_when_all_are_named() {
     let writes: String = (0..6).map(|at| format!("A,write,x,1,{at}0,{at}5\n")).collect();
-    let caption = judged(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").story(En);
+    let caption = judged(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").caption(En);
     assert_eq!(caption.reasons.len(), 3, "{caption:?}");
     assert!(caption.reasons.iter().all(|(question, _)| !question.contains("another")));
 }
 
 #[test]
 fn a_cycle_is_described_once() {
-    assert_eq!(judged(WRITE_SKEW, "serializable").story(En).reasons.len(), 3);
+    assert_eq!(judged(WRITE_SKEW, "serializable").caption(En).reasons.len(), 3);
 }
 
 #[test]
 fn recorded_violation_comes_first_in_the_caption_and_the_views() {
     let mut recording = samples::elections(3, 7).recording;
-    recording.history = timed("A,write,x,1,0,1").recording.history;
+    recording.history = judged_in_microseconds("A,write,x,1,0,1").recording.history;
     recording.broken =
         Some(ViolatedProperty { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
     let judged = Judged::new(recording.clone(), None).unwrap();
-    let caption = judged.story(En);
+    let caption = judged.caption(En);
     assert_eq!(caption.holds, Some(false));
     assert_eq!(&*caption.headline, "Two lead.");
     assert_eq!(&*caption.facts[0], "Linearizable.");
@@ -92,7 +92,8 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
         (WRITE_SKEW, "strong-serializable", "Not strictly serializable: "),
     ];
     for (history, name, expected) in cases {
-        let headline = Judged::under(read(history).unwrap(), Criterion::named(name)).unwrap().story(En).headline;
+        let headline =
+            Judged::with_criterion(read(history).unwrap(), Criterion::named(name)).unwrap().caption(En).headline;
         assert!(headline.starts_with(expected), "{name}: {headline}");
     }
 }
@@ -100,13 +101,13 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
 #[test]
 fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
     let mut recording = read(STALE).unwrap();
-    let caption = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
+    let caption = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().caption(En);
     assert_eq!(caption.holds, None);
     assert_eq!(&*caption.facts[1], "A history does not show whether the replicas converge.");
     let default_question = Question::about(recording.history.as_ref().unwrap());
     for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
         recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..default_question });
-        let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().story(En).holds;
+        let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds;
         assert_eq!([Consistency::EVENTUAL, Consistency::Linearizable].map(holds), [eventual, Some(false)]);
     }
 }
@@ -115,8 +116,8 @@ fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
 fn every_caption_sentence_has_a_chinese_translation() {
     let is_chinese = |text: &str| text.is_empty() || text.chars().any(|ch| ('一'..='龥').contains(&ch));
     for (name, judged) in samples::all() {
-        let english = judged.story(En);
-        let caption = judged.story(Zh);
+        let english = judged.caption(En);
+        let caption = judged.caption(Zh);
         assert_eq!(english.reasons.len(), caption.reasons.len());
         assert_eq!(english.facts.len(), caption.facts.len());
         let reasons = caption.reasons.iter().flat_map(|(question, answer)| [question, answer]);
@@ -131,7 +132,7 @@ fn a_lost_append_is_described_as_missing() {
     let history = "{:process 0 :type :ok :value [[:append :x 1] [:append :y 1]]}
 {:process 1 :type :ok :value [[:append :x 2] [:append :y 2]]}
 {:process 2 :type :ok :value [[:r :x [2]] [:r :y [1 2]]]}";
-    let reasons = judged(history, "serializable").story(En).reasons;
+    let reasons = judged(history, "serializable").caption(En).reasons;
     for expected in [
         "ww: a read of x has an item of client 1's transaction, but lacks the 1 of client 0's transaction.",
         "ww: a read of y has an item of client 0's transaction before one of client 1's transaction.",

@@ -1,7 +1,7 @@
 //! Space-time diagrams.
 
-use crate::samples::{STALE, elections, timed};
-use crate::svg_helpers::{at, parse, part, path, rect, stop, words};
+use crate::samples::{STALE, elections, judged_in_microseconds};
+use crate::svg_helpers::{draw_at_width, find_part, find_stop, parse, path, rect, text_contents};
 use switchyard_diagram::View::Messages;
 use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Severity, Text, read};
 
@@ -19,7 +19,7 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
         marks: vec![mark(1, "hears"), mark(0, "asks")],
         ..Recording::default()
     };
-    let drawing = at(&Judged::new(recording, None).unwrap(), Messages, 390);
+    let drawing = draw_at_width(&Judged::new(recording, None).unwrap(), Messages, 390);
     let expected = [
         "At step 1, a: asks.",
         "At step 1, a sends Ping to b; it arrives at step 1.",
@@ -28,29 +28,32 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
     ];
     assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
     let document = parse(&drawing);
-    let [sender_mark, receiver_mark] = [0, 2].map(|id| rect(stop(&document, id)));
-    let [request, reply] = [1, 3].map(|id| path(stop(&document, id)));
+    let [sender_mark, receiver_mark] = [0, 2].map(|id| rect(find_stop(&document, id)));
+    let [request, reply] = [1, 3].map(|id| path(find_stop(&document, id)));
     // Elements 1 and 3 of an arrow's path are the y coordinates of its start and end.
-    assert!([sender_mark.bottom, request[1], request[3], receiver_mark.top, receiver_mark.bottom, reply[1], reply[3]].is_sorted());
+    assert!(
+        [sender_mark.bottom, request[1], request[3], receiver_mark.top, receiver_mark.bottom, reply[1], reply[3]]
+            .is_sorted()
+    );
 }
 
 #[test]
 fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
     let judged = elections(5, 16);
-    let drawing = at(&judged, Messages, 390);
+    let drawing = draw_at_width(&judged, Messages, 390);
     let Recording { messages, marks, spans, .. } = &judged.recording;
     assert_eq!(drawing.stops.len(), messages.len() + marks.len() + spans.len() + 1);
     assert!(drawing.stops.is_sorted_by_key(|stop| stop.at));
     let document = parse(&drawing);
-    let labels = words(document.root());
+    let labels = text_contents(document.root());
     assert_eq!(["RequestVote", "Vote"].map(|kind| labels.iter().filter(|label| *label == kind).count()), [5, 5]);
-    assert!(part(&document, "line").is_some());
+    assert!(find_part(&document, "line").is_some());
     assert!(labels.contains(&"leads as well".to_owned()));
 }
 
 #[test]
 fn a_long_run_shows_a_window_up_to_the_violation() {
-    let drawing = at(&elections(5, 3000), Messages, 700);
+    let drawing = draw_at_width(&elections(5, 3000), Messages, 700);
     assert!(drawing.stops.len() < 130);
     assert!(drawing.window.0 > 2900);
     assert!(drawing.window.1 == 3000);
@@ -59,7 +62,7 @@ fn a_long_run_shows_a_window_up_to_the_violation() {
 
 #[test]
 fn many_undelivered_messages_are_counted_and_omitted() {
-    let drawing = at(&elections(5, 40), Messages, 700);
+    let drawing = draw_at_width(&elections(5, 40), Messages, 700);
     assert!(drawing.legend.contains("Undelivered messages left out: "), "{}", drawing.legend);
     assert!(drawing.stops.iter().all(|stop| !stop.sentence.contains("not delivered")));
 }
@@ -68,15 +71,19 @@ fn many_undelivered_messages_are_counted_and_omitted() {
 fn violating_operation_is_marked_on_the_lane_of_its_client() {
     let lanes = vec!["B".into(), "n1".into()];
     let messages = vec![message(0, 1, 71_000, Some(75_000))];
-    let judged = Judged::new(Recording { lanes, messages, ..timed(STALE).recording }, None).unwrap();
-    assert_eq!(at(&judged, Messages, 700).stops.last().unwrap().sentence, "At 83 ms, B: read 2.");
+    let judged = Judged::new(Recording { lanes, messages, ..judged_in_microseconds(STALE).recording }, None).unwrap();
+    assert_eq!(draw_at_width(&judged, Messages, 700).stops.last().unwrap().sentence, "At 83 ms, B: read 2.");
 }
 
 #[test]
 fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
     let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
     let messages = (0..9000).map(|i| message(i % 2, i / 2, 5, Some(5))).collect();
-    let drawing = at(&Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(), Messages, 390);
+    let drawing = draw_at_width(
+        &Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(),
+        Messages,
+        390,
+    );
     assert!(drawing.svg.len() < 30_000);
     assert!(drawing.legend.contains("left out for lack of room"));
 }
@@ -86,8 +93,11 @@ fn a_finished_span_of_a_trace_shows_its_duration() {
     let spans = r#"[{"name": "pay", "startTimeUnixNano": 0, "endTimeUnixNano": 12345678},
         {"name": "wait", "startTimeUnixNano": 2000, "status": {"code": 2}}]"#;
     let trace = read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#)).unwrap();
-    let drawing = at(&Judged::new(trace, None).unwrap(), Messages, 700);
-    let labels = words(parse(&drawing).root());
-    assert!(["12.3 ms · pay", "wait (error) (no end)"].iter().all(|label| labels.contains(&label.to_string())), "{labels:?}");
+    let drawing = draw_at_width(&Judged::new(trace, None).unwrap(), Messages, 700);
+    let labels = text_contents(parse(&drawing).root());
+    assert!(
+        ["12.3 ms · pay", "wait (error) (no end)"].iter().all(|label| labels.contains(&label.to_string())),
+        "{labels:?}"
+    );
     assert_eq!(drawing.stops[0].sentence, "From 0 to 12.345678 ms, unknown_service: pay, 12.3 ms.");
 }

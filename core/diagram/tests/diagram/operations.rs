@@ -1,48 +1,57 @@
 //! Tests of the diagram that draws a history's operations as bars.
 
-use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
-use crate::svg_helpers::{self, all, at, number, parse, part, rect, stop, words};
+use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, judged_in_microseconds, register};
+use crate::svg_helpers::{
+    self, draw_at_width, elements_by_tag, find_part, find_stop, number, parse, rect, text_contents,
+};
 use switchyard_diagram::View::Operations;
 use switchyard_diagram::{Judged, Options, Recording, Severity, Span, text};
 
 #[test]
 fn order_numbers_lie_on_their_bars_above_the_matching_value() {
-    let drawing = at(&timed(STALE), Operations, 700);
+    let drawing = draw_at_width(&judged_in_microseconds(STALE), Operations, 700);
     let document = parse(&drawing);
-    let band = part(&document, "band").unwrap();
-    assert_eq!(words(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
-    let numbers: Vec<_> = all(part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
+    let band = find_part(&document, "band").unwrap();
+    assert_eq!(text_contents(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
+    let numbers: Vec<_> =
+        elements_by_tag(find_part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
     assert!(numbers.len() == 10, "{numbers:?}");
     assert!(numbers.is_sorted(), "{numbers:?}");
     for (index, x) in numbers.into_iter().enumerate() {
-        let bar = stop(&document, index);
-        let svg_helpers::Bounds { left, right, .. } = rect(stop(&document, index));
+        let bar = find_stop(&document, index);
+        let svg_helpers::Bounds { left, right, .. } = rect(find_stop(&document, index));
         assert!(left <= x);
         assert!(x <= right);
         assert!(drawing.stops[index].sentence.contains(&format!("Number {} ", index + 1)));
-        let value = all(band, "rect").filter(|segment| number(*segment, "x") <= x).count() - 1;
-        assert!(words(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", words(bar));
+        let value = elements_by_tag(band, "rect").filter(|segment| number(*segment, "x") <= x).count() - 1;
+        assert!(text_contents(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", text_contents(bar));
     }
     assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
-    let line = svg_helpers::path(part(&document, "line").unwrap())[0];
-    assert!((line - rect(stop(&document, 10)).right).abs() < 0.2);
+    let line = svg_helpers::path(find_part(&document, "line").unwrap())[0];
+    assert!((line - rect(find_stop(&document, 10)).right).abs() < 0.2);
 }
 
 #[test]
 fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
-    let judged = timed(&register(5, 100, Some(88)));
+    let judged = judged_in_microseconds(&register(5, 100, Some(88)));
     let mut stages = Vec::new();
     for width in [1600, 1100, 700, 600, 500, 390, 320] {
-        let drawing = at(&judged, Operations, width);
+        let drawing = draw_at_width(&judged, Operations, width);
         let document = parse(&drawing);
         assert_eq!(drawing.stops.len(), 100);
-        let labelled = (0..100).filter(|&id| !words(stop(&document, id)).is_empty()).count();
-        stages.push((labelled > 3, !words(part(&document, "order").unwrap()).is_empty()));
-        assert!(words(part(&document, "line").unwrap()).contains(&"from here no order is left".to_owned()));
-        assert!(all(part(&document, "band").unwrap(), "rect").count() > 30);
-        assert!(part(&document, "culprit").is_some());
-        assert!(words(document.root()).contains(&"read 1".to_owned()), "{width}");
-        assert!((0..100).map(|id| rect(stop(&document, id))).all(|svg_helpers::Bounds { left, right, .. }| right - left >= 3.0));
+        let labelled = (0..100).filter(|&id| !text_contents(find_stop(&document, id)).is_empty()).count();
+        stages.push((labelled > 3, !text_contents(find_part(&document, "order").unwrap()).is_empty()));
+        assert!(
+            text_contents(find_part(&document, "line").unwrap()).contains(&"from here no order is left".to_owned())
+        );
+        assert!(elements_by_tag(find_part(&document, "band").unwrap(), "rect").count() > 30);
+        assert!(find_part(&document, "culprit").is_some());
+        assert!(text_contents(document.root()).contains(&"read 1".to_owned()), "{width}");
+        assert!(
+            (0..100)
+                .map(|id| rect(find_stop(&document, id)))
+                .all(|svg_helpers::Bounds { left, right, .. }| right - left >= 3.0)
+        );
     }
     stages.dedup();
     assert_eq!(stages, [(true, true), (false, true), (false, false)]);
@@ -50,8 +59,8 @@ fn narrower_pictures_drop_labels_first_and_then_order_numbers() {
 
 #[test]
 fn long_history_shows_a_movable_window_around_the_violation() {
-    let judged = timed(&register(50, 20_000, Some(15_000)));
-    let chosen = at(&judged, Operations, 700);
+    let judged = judged_in_microseconds(&register(50, 20_000, Some(15_000)));
+    let chosen = draw_at_width(&judged, Operations, 700);
     assert!(chosen.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
     assert!(chosen.stops.len() < 130);
     assert!(chosen.whole.0 < chosen.window.0);
@@ -59,8 +68,8 @@ fn long_history_shows_a_movable_window_around_the_violation() {
     let draw_window = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
     let early = draw_window((100_000, 120_000));
     assert_eq!(early.window, (100_000, 120_000));
-    assert!(part(&parse(&early), "band").is_some());
-    assert!(part(&parse(&early), "line").is_none());
+    assert!(find_part(&parse(&early), "band").is_some());
+    assert!(find_part(&parse(&early), "line").is_none());
     assert!((20..30).contains(&early.stops.len()));
     assert!(early.legend.contains("Shown: 100 ms to 120 ms"));
     let everything = draw_window((i64::MAX, i64::MIN));
@@ -70,14 +79,14 @@ fn long_history_shows_a_movable_window_around_the_violation() {
 
 #[test]
 fn thousands_of_operations_at_one_instant_make_a_bounded_picture() {
-    let drawing = at(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
+    let drawing = draw_at_width(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
     assert!(drawing.svg.len() < 250_000, "{}", drawing.legend);
     assert!(drawing.legend.contains("Operations left out: 1540."), "{}", drawing.legend);
 }
 
 #[test]
 fn operations_after_an_early_violation_are_omitted() {
-    let drawing = at(&timed(&register(5, 100, Some(20))), Operations, 700);
+    let drawing = draw_at_width(&judged_in_microseconds(&register(5, 100, Some(20))), Operations, 700);
     assert!((21..30).contains(&drawing.stops.len()), "{:?}", drawing.window);
     assert!(drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
 }
@@ -90,19 +99,19 @@ fn linearizability_shows_one_key_and_sequential_consistency_all() {
     assert!(linearizable.shows_one_key());
     let bars = |key: &str| linearizable.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
     assert_eq!([bars("a"), bars("b"), bars("none")], [1, 3, 3]);
-    let drawing = at(&judged(TWO_KEYS, "sequential"), Operations, 700);
-    let labels = words(parse(&drawing).root());
+    let drawing = draw_at_width(&judged(TWO_KEYS, "sequential"), Operations, 700);
+    let labels = text_contents(parse(&drawing).root());
     assert!(["write x = 1", "read y = 0"].iter().all(|label| labels.contains(&(*label).to_owned())), "{labels:?}");
 }
 
 #[test]
 fn findings_are_arrows_between_their_operations() {
-    let drawing = at(&judged(WRITE_SKEW, "serializable"), Operations, 390);
+    let drawing = draw_at_width(&judged(WRITE_SKEW, "serializable"), Operations, 390);
     assert_eq!(drawing.svg.matches(r#"data-part="arrow""#).count(), 2);
     assert!(drawing.svg.contains(">rw x<"));
     assert!(drawing.svg.contains(">rw y<"));
-    let drawing = at(&judged(UNFENCED, "fencing"), Operations, 390);
-    assert!(words(part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
+    let drawing = draw_at_width(&judged(UNFENCED, "fencing"), Operations, 390);
+    assert!(text_contents(find_part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
 }
 
 #[test]
@@ -110,7 +119,7 @@ fn client_pause_is_drawn_in_its_row() {
     let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault };
     let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
     let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
-    let drawing = at(&Judged::new(recording, None).unwrap(), Operations, 700);
+    let drawing = draw_at_width(&Judged::new(recording, None).unwrap(), Operations, 700);
     assert_eq!(drawing.stops.len(), 4);
     assert_eq!(drawing.stops[3].row, 0);
     assert!(drawing.stops[3].sentence == "A: paused, from time 2 to time 8.");
@@ -119,8 +128,9 @@ fn client_pause_is_drawn_in_its_row() {
 
 #[test]
 fn long_pauses_do_not_make_the_bars_too_narrow() {
-    let drawing = at(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
+    let drawing =
+        draw_at_width(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
     let document = parse(&drawing);
-    assert_eq!([0, 1, 2].map(|id| words(stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);
+    assert_eq!([0, 1, 2].map(|id| text_contents(find_stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);
     assert!(drawing.legend.contains("not to scale"));
 }

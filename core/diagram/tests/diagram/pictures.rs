@@ -1,7 +1,7 @@
 //! Properties of every picture.
 
-use crate::samples::{self, Dice, curve, judged};
-use crate::svg_helpers::{all, assert_is_tidy, parse, words};
+use crate::samples::{self, Lcg, curve, judged};
+use crate::svg_helpers::{assert_is_tidy, elements_by_tag, parse, text_contents};
 use switchyard_diagram::{
     Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme, ViolatedProperty,
 };
@@ -49,10 +49,10 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
             assert!(dark.svg.contains(values(token)[1]), "{name}: {token}");
         }
         let document = parse(&light);
-        let headline = judged.story(Language::En).headline;
-        assert_eq!(all(document.root(), "title").next().unwrap().text(), Some(&*headline));
-        assert!(all(document.root(), "desc").count() == 1);
-        assert!(words(document.root()).join(" ").starts_with(&headline));
+        let headline = judged.caption(Language::En).headline;
+        assert_eq!(elements_by_tag(document.root(), "title").next().unwrap().text(), Some(&*headline));
+        assert!(elements_by_tag(document.root(), "desc").count() == 1);
+        assert!(text_contents(document.root()).join(" ").starts_with(&headline));
     }
 }
 
@@ -69,14 +69,19 @@ fn markup_in_names_and_values_stays_text() {
         let drawing = judged.draw(&Options { view, theme, ..Options::default() });
         let allowed_tags = ["svg", "title", "desc", "g", "rect", "path", "circle", "text"];
         let document = parse(&drawing);
-        assert!(document.descendants().filter(|node| node.is_element()).all(|node| allowed_tags.contains(&node.tag_name().name())));
-        assert!(words(document.root()).iter().any(|text| text.starts_with("<b>&")));
+        assert!(
+            document
+                .descendants()
+                .filter(|node| node.is_element())
+                .all(|node| allowed_tags.contains(&node.tag_name().name()))
+        );
+        assert!(text_contents(document.root()).iter().any(|text| text.starts_with("<b>&")));
     }
 }
 
 const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
-fn options(rng: &mut Dice, view: View) -> Options {
+fn options(rng: &mut Lcg, view: View) -> Options {
     let window = (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
     let width = [0, 390, 700, u32::MAX][rng.below(4)];
     let language = [Language::En, Language::Zh][rng.below(2)];
@@ -85,7 +90,7 @@ fn options(rng: &mut Dice, view: View) -> Options {
 
 #[test]
 fn random_histories_are_drawn_tidily_under_every_model() {
-    let mut rng = Dice(1);
+    let mut rng = Lcg(1);
     let mut verdicts = [0, 0];
     for round in 0..300 {
         let mut table = "client,operation,key,value,called,answered,result\n".to_owned();
@@ -97,8 +102,10 @@ fn random_histories_are_drawn_tidily_under_every_model() {
             idle_from[client] = called + rng.below(9);
             let (verb, value) = if rng.below(2) == 0 { ("write", written) } else { ("read", rng.below(written)) };
             let end = [",unknown".to_owned(), format!("{},fail", idle_from[client])].get(rng.below(9)).cloned();
-            table +=
-                &format!("c{client},{verb},{key},{value},{called},{}\n", end.unwrap_or(format!("{},ok", idle_from[client])));
+            table += &format!(
+                "c{client},{verb},{key},{value},{called},{}\n",
+                end.unwrap_or(format!("{},ok", idle_from[client]))
+            );
         }
         let mut recording = read(&table).unwrap();
         if round % 7 == 0 {
@@ -112,7 +119,7 @@ fn random_histories_are_drawn_tidily_under_every_model() {
         }
         let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { rng.below(12) }].1;
         let Ok(judged) = Judged::new(recording, Some(consistency)) else { continue };
-        verdicts[usize::from(judged.story(Language::En).holds == Some(true))] += 1;
+        verdicts[usize::from(judged.caption(Language::En).holds == Some(true))] += 1;
         let options = options(&mut rng, View::Operations);
         assert_is_tidy(&judged.draw(&options), &format!("{consistency:?} {options:?}\n{table}"));
     }
@@ -121,7 +128,7 @@ fn random_histories_are_drawn_tidily_under_every_model() {
 
 #[test]
 fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
-    let mut rng = Dice(2);
+    let mut rng = Lcg(2);
     for _ in 0..200 {
         let lanes = rng.below(14);
         let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][rng.below(3)];
@@ -137,9 +144,13 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
                 0 => recording.marks.push(Mark { lane: from, at, text, tone: severity }),
                 1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone: severity }),
                 2 => recording.broken = Some(ViolatedProperty { promise: "p", at, text }),
-                choice => {
-                    recording.messages.push(Message { from, to, sent: at, arrived: (choice == 3).then_some(end), label })
-                }
+                choice => recording.messages.push(Message {
+                    from,
+                    to,
+                    sent: at,
+                    arrived: (choice == 3).then_some(end),
+                    label,
+                }),
             }
         }
         let options = options(&mut rng, View::Messages);

@@ -7,7 +7,11 @@ use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Severi
 fn messages(recording: &Recording) -> Vec<String> {
     let name = |lane: usize| &recording.lanes[lane];
     let arrows = recording.messages.iter();
-    arrows.map(|message| format!("{}@{}>{}@{}", name(message.from), message.sent, name(message.to), message.arrived.unwrap_or(-1))).collect()
+    arrows
+        .map(|message| {
+            format!("{}@{}>{}@{}", name(message.from), message.sent, name(message.to), message.arrived.unwrap_or(-1))
+        })
+        .collect()
 }
 
 #[test]
@@ -118,8 +122,8 @@ fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     let log = "=== one ===\nfirst@a@{\"a\":1}\nnoise\n=== two ===\nsecond@a@{\"a\":1}";
     let mut selection = Selection::default();
     selection.execution = 1;
-selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
-    let caption = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
+    selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
+    let caption = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().caption(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
     assert_eq!(caption.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [

@@ -50,9 +50,9 @@ pub const OTLP: &str = r#"{"resourceSpans":[{"resource":{"attributes":[{"key":"s
 {"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"t","spanId":"d","parentSpanId":"c","name":"SELECT card","startTimeUnixNano":"1700000000020000000","endTimeUnixNano":"1700000000030000000"}]}]}]}"#;
 
 /// Knuth's linear congruential generator.
-/*>>Lcg*/ pub struct Dice(pub u64);
+pub struct Lcg(pub u64);
 
-impl Dice {
+impl Lcg {
     pub fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) as usize % bound
@@ -63,13 +63,13 @@ pub fn judged(text: &str, consistency: &str) -> Judged {
     Judged::new(read(text).expect("a sample"), Consistency::named(consistency)).expect("a sample")
 }
 
-/*>>judged_in_microseconds*/ pub fn timed(text: &str) -> Judged {
+pub fn judged_in_microseconds(text: &str) -> Judged {
     Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None).expect("a sample")
 }
 
 /// Returns a CSV history of a register whose operations take effect a millisecond apart. The operation at index `stale`, if any, reads the first value written.
 pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
-    let mut rng = Dice(7);
+    let mut rng = Lcg(7);
     let mut value = 0;
     let mut table = String::new();
     for number in 0..operations {
@@ -90,7 +90,7 @@ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> Stri
 pub fn elections(nodes: usize, steps: i64) -> Judged {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-    let mut rng = Dice(3);
+    let mut rng = Lcg(3);
     for at in (1..steps).step_by(3) {
         let lane = rng.below(nodes);
         let term = at / 3 + 1;
@@ -136,10 +136,10 @@ pub fn all() -> Vec<(&'static str, Judged)> {
     let queue = "client,operation,value,called,answered,result\nA,enqueue,1,0,10,ok\nA,enqueue,2,12,22,ok
 C,enqueue,3,3,15,fail\nC,enqueue,4,18,,unknown\nB,dequeue,2,25,35,ok";
     vec![
-        ("stale", timed(STALE)),
-        ("hundred", timed(&register(5, 100, Some(88)))),
-        ("long", timed(&register(50, 3000, Some(2000)))),
-        ("kept", timed(&register(3, 24, None))),
+        ("stale", judged_in_microseconds(STALE)),
+        ("hundred", judged_in_microseconds(&register(5, 100, Some(88)))),
+        ("long", judged_in_microseconds(&register(50, 3000, Some(2000)))),
+        ("kept", judged_in_microseconds(&register(3, 24, None))),
         ("sequential", judged(TWO_KEYS, "sequential")),
         (
             "session",

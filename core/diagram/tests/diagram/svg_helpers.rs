@@ -6,13 +6,13 @@ use switchyard_diagram::{Drawing, Judged, Options, View};
 /// A bounding box.
 #[derive(Debug)]
 pub struct Bounds {
-pub left: f64,
-pub top: f64,
-pub right: f64,
-pub bottom: f64,
+    pub left: f64,
+    pub top: f64,
+    pub right: f64,
+    pub bottom: f64,
 }
 
-/*>>draw_at_width*/ pub fn at(judged: &Judged, view: View, width: u32) -> Drawing {
+pub fn draw_at_width(judged: &Judged, view: View, width: u32) -> Drawing {
     judged.draw(&Options { view, width, ..Options::default() })
 }
 
@@ -24,20 +24,23 @@ pub fn number(node: Node, name: &str) -> f64 {
     node.attribute(name).and_then(|value| value.parse().ok()).unwrap_or_else(|| panic!("no {name} in {node:?}"))
 }
 
-/*>>find_part*/ pub fn part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>> {
+pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>> {
     document.descendants().find(|node| node.attribute("data-part") == Some(name))
 }
 
-/*>>find_stop*/ pub fn stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
+pub fn find_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
     document.descendants().find(|node| node.attribute("data-stop") == Some(&id.to_string())).expect("a stop's element")
 }
 
-/*>>elements_by_tag*/ pub fn all<'d>(node: Node<'d, 'd>, tag: &'static str) -> impl Iterator<Item = Node<'d, 'd>> {
+pub fn elements_by_tag<'d>(node: Node<'d, 'd>, tag: &'static str) -> impl Iterator<Item = Node<'d, 'd>> {
     node.descendants().filter(move |node| node.has_tag_name(tag))
 }
 
-/*>>text_contents*/ pub fn words(node: Node) -> Vec<String> {
-    node.descendants().filter(|element| element.has_tag_name("text")).map(|element| element.text().unwrap_or("").to_owned()).collect()
+pub fn text_contents(node: Node) -> Vec<String> {
+    node.descendants()
+        .filter(|element| element.has_tag_name("text"))
+        .map(|element| element.text().unwrap_or("").to_owned())
+        .collect()
 }
 
 /// Returns the bounds of the first rectangle within `node`.
@@ -75,7 +78,7 @@ pub fn text_bounds(text: Node) -> Bounds {
 pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
-    let texts: Vec<_> = all(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
+    let texts: Vec<_> = elements_by_tag(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
     let width = number(root, "width");
     let height = number(root, "height");
     for (index, (text, a)) in texts.iter().enumerate() {
@@ -90,7 +93,8 @@ pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
             );
         }
     }
-    let mut ids: Vec<usize> = root.descendants().filter_map(|element| element.attribute("data-stop")?.parse().ok()).collect();
+    let mut ids: Vec<usize> =
+        root.descendants().filter_map(|element| element.attribute("data-stop")?.parse().ok()).collect();
     ids.sort_unstable();
     assert_eq!(ids, drawing.stops.iter().map(|stop| stop.id).collect::<Vec<_>>(), "{name}");
 }

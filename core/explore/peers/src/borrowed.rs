@@ -44,7 +44,10 @@ where
             Expectation::Sometimes => Expect::Sometimes,
             Expectation::Eventually => Expect::Eventually,
         };
-        self.properties.iter().map(|property| Property { name: property.name, expect: expect(&property.expectation) }).collect()
+        self.properties
+            .iter()
+            .map(|property| Property { name: property.name, expect: expect(&property.expectation) })
+            .collect()
     }
 
     fn holds(&self, property: usize, state: &M::State) -> bool {

@@ -60,6 +60,10 @@ mod paxos {
 
     pub fn search(checker: &str, client_count: usize, threads: usize) -> u64 {
         let network = Network::new_unordered_nonduplicating([]);
-        super::check_stateright_model(checker, PaxosModelCfg { client_count, server_count: 3, network }.into_model(), threads)
+        super::check_stateright_model(
+            checker,
+            PaxosModelCfg { client_count, server_count: 3, network }.into_model(),
+            threads,
+        )
     }
 }

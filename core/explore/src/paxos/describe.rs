@@ -5,7 +5,7 @@ use crate::{Describe, Description, Model};
 
 impl Describe for Paxos {
     fn lanes(&self) -> Vec<String> {
-        (0..SERVERS + self.size()).map(name).collect()
+        (0..SERVERS + self.client_count()).map(name).collect()
     }
 
     fn tell(&self, before: &State, step: &Envelope) -> Description {
@@ -29,10 +29,11 @@ impl Describe for Paxos {
 }
 
 fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
-    let bilingual = |english: &str, chinese: &str, object: String| (format!("{english} {object}"), format!("{chinese} {object}"));
+    let bilingual =
+        |english: &str, chinese: &str, object: String| (format!("{english} {object}"), format!("{chinese} {object}"));
     match step.message {
-        Message::PutOk => return Some(bilingual("wrote", "已写入", letter(step.to - SERVERS))),
-        Message::GetOk(value) => return Some(bilingual("read", "读到", letter(value))),
+        Message::PutOk => return Some(bilingual("wrote", "已写入", value_name(step.to - SERVERS))),
+        Message::GetOk(value) => return Some(bilingual("read", "读到", value_name(value))),
         _ => {}
     }
     let old = before.servers[usize::from(step.to)];
@@ -40,25 +41,25 @@ fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(St
     match step.message {
         Message::Put(_) => Some(bilingual("leads ballot", "发起提案", ballot(new.ballot))),
         Message::Prepare(promised) => Some(bilingual("promises", "承诺", ballot(promised))),
-        _ if new.decided != old.decided => Some(bilingual("decides", "选定", letter(new.accepted?.value))),
-        _ if new.accepted != old.accepted => Some(bilingual("accepts", "接受", letter(new.accepted?.value))),
+        _ if new.decided != old.decided => Some(bilingual("decides", "选定", value_name(new.accepted?.value))),
+        _ if new.accepted != old.accepted => Some(bilingual("accepts", "接受", value_name(new.accepted?.value))),
         _ => None,
     }
 }
 
 fn label(message: Message) -> String {
-    let proposal = |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), letter(proposal.value));
+    let proposal = |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), value_name(proposal.value));
     match message {
-        Message::Put(value) => format!("Put {}", letter(value)),
+        Message::Put(value) => format!("Put {}", value_name(value)),
         Message::Prepare(number) => format!("Prepare {}", ballot(number)),
         Message::Promise(number, None) => format!("Promise {}", ballot(number)),
         Message::Promise(number, Some(accepted)) => format!("Promise {} ({})", ballot(number), proposal(accepted)),
         Message::Accept(proposed) => format!("Accept {}", proposal(proposed)),
         Message::Accepted(number) => format!("Accepted {}", ballot(number)),
-        Message::Decided(chosen) => format!("Decided {}", letter(chosen.value)),
+        Message::Decided(chosen) => format!("Decided {}", value_name(chosen.value)),
         Message::PutOk => "PutOk".to_owned(),
         Message::Get => "Get".to_owned(),
-        Message::GetOk(value) => format!("GetOk {}", letter(value)),
+        Message::GetOk(value) => format!("GetOk {}", value_name(value)),
     }
 }
 
@@ -70,6 +71,6 @@ fn ballot(ballot: Ballot) -> String {
     format!("{}.{}", ballot / SERVERS, ballot % SERVERS + 1)
 }
 
-/*>>value_name*/ fn letter(value: Value) -> String {
+fn value_name(value: Value) -> String {
     char::from(b'A' + value).to_string()
 }

@@ -43,7 +43,7 @@ impl Seen {
 
     /// Grows all shards in order, so that the freed blocks are adjacent and the allocator can reuse them.
     fn grow(&mut self) {
-        let additional = self.shards[0].homes / 8 + 16;
+        let additional = self.shards[0].home_slots / 8 + 16;
         self.shards.iter_mut().for_each(|shard| shard.grow(additional));
         self.spare_capacity = additional * self.shards.len() / 8 * 7;
     }
@@ -61,19 +61,19 @@ struct Shard {
     /// Invariant: entries ascend, each is at or after its home slot (the slot that it hashes to), and no slot between the two is empty.
     slots: Vec<u64>,
     /// The number of slots that entries can hash to. The slots after them hold the overflow.
-    /*>>home_slots*/ homes: usize,
+    home_slots: usize,
 }
 
 impl Shard {
     #[inline]
-    /*>>home_slot*/ fn home(&self, entry: u64) -> usize {
-        (((entry >> 32) * self.homes as u64) >> 32) as usize
+    fn home_slot(&self, entry: u64) -> usize {
+        (((entry >> 32) * self.home_slots as u64) >> 32) as usize
     }
 
     /// Returns `Ok` with the index of `entry`, or `Err` with the index at which to insert it.
     #[inline]
     fn find(&self, entry: u64) -> Result<usize, usize> {
-        let mut index = self.home(entry);
+        let mut index = self.home_slot(entry);
         while self.slots.get(index).is_some_and(|slot| *slot < entry) {
             index += 1;
         }
@@ -82,7 +82,10 @@ impl Shard {
 
     fn insert(&mut self, entry: u64) -> bool {
         let Err(index) = self.find(entry) else { return false };
-        let gap = self.slots[index..].iter().position(|slot| *slot == EMPTY).map_or(self.slots.len(), |offset| index + offset);
+        let gap = self.slots[index..]
+            .iter()
+            .position(|slot| *slot == EMPTY)
+            .map_or(self.slots.len(), |offset| index + offset);
         self.ensure_slot(gap);
         self.slots.copy_within(index..gap, index + 1);
         self.slots[index] = entry;
@@ -90,11 +93,11 @@ impl Shard {
     }
 
     fn grow(&mut self, additional: usize) {
-        self.homes += additional;
-        let old = std::mem::replace(&mut self.slots, vec![EMPTY; self.homes + OVERFLOW]);
+        self.home_slots += additional;
+        let old = std::mem::replace(&mut self.slots, vec![EMPTY; self.home_slots + OVERFLOW]);
         let mut next_free = 0;
         for entry in old.into_iter().filter(|slot| *slot != EMPTY) {
-            let index = self.home(entry).max(next_free);
+            let index = self.home_slot(entry).max(next_free);
             self.ensure_slot(index);
             self.slots[index] = entry;
             next_free = index + 1;

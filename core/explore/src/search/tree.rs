@@ -5,7 +5,7 @@
 use crate::{Model, set_bits};
 
 /// The maximum width of a level whose states are cached as starting points for walks. Without the cache, a long and narrow search would take time quadratic in its depth.
-/*>>CACHED_WIDTH_MAX*/ const KEPT_MAX: usize = 256;
+const CACHED_WIDTH_MAX: usize = 256;
 /// Parent distances below this limit are packed into one integer with the step index.
 const INLINE_DISTANCES: usize = 3;
 
@@ -13,31 +13,31 @@ const INLINE_DISTANCES: usize = 3;
 pub struct Node<M: Model> {
     pub state: M::State,
     /// A bitset of the `Eventually` properties that have held nowhere on the path.
-    /*>>unmet*/ pub owed: u64,
+    pub unmet: u64,
 }
 
 impl<M: Model> Node<M> {
     /// Creates the node for `state`, given the properties that were `unmet` on the path before it.
     pub fn new(model: &M, state: M::State, unmet: u64) -> Self {
         let unmet = set_bits(unmet).filter(|index| !model.holds(*index, &state)).map(|index| 1 << index).sum();
-        Self { state, owed: unmet }
+        Self { state, unmet }
     }
 
     /// Returns the deduplication key. Two paths to a state share a node only if they have the same unmet properties, since either may be the counterexample.
     pub fn key(&self, fingerprint: u64) -> u64 {
-        if self.owed == 0 { fingerprint } else { crate::fingerprint(&(fingerprint, self.owed)) }
+        if self.unmet == 0 { fingerprint } else { crate::fingerprint(&(fingerprint, self.unmet)) }
     }
 }
 
 impl<M: Model> Clone for Node<M> {
     fn clone(&self) -> Self {
-        Self { state: self.state.clone(), owed: self.owed }
+        Self { state: self.state.clone(), unmet: self.unmet }
     }
 }
 
 /// The position of a node in the tree.
 #[derive(Clone, Copy)]
-/*>>Position*/ pub struct Place {
+pub struct Position {
     pub depth: usize,
     pub index: usize,
 }
@@ -53,13 +53,13 @@ pub struct Tree<M: Model> {
     /// `levels[d]` has the edges from depth `d` to depth `d + 1`.
     levels: Vec<Level>,
     /// All nodes at `cached_depth`.
-    /*>>cached*/ kept: Vec<Node<M>>,
-    /*>>cached_depth*/ kept_depth: usize,
+    cached: Vec<Node<M>>,
+    cached_depth: usize,
 }
 
 impl<M: Model> Tree<M> {
     pub fn new(start: Node<M>) -> Self {
-        Self { levels: Vec::new(), kept: vec![start], kept_depth: 0 }
+        Self { levels: Vec::new(), cached: vec![start], cached_depth: 0 }
     }
 
     /// Returns the depth of the last level.
@@ -77,16 +77,16 @@ impl<M: Model> Tree<M> {
         self.levels.push(level);
     }
 
-    /*>>cache_if_narrow*/ pub fn keep_if_narrow(&mut self, model: &M) {
-        if self.width() <= KEPT_MAX {
+    pub fn cache_if_narrow(&mut self, model: &M) {
+        if self.width() <= CACHED_WIDTH_MAX {
             let mut walk = Walk::new();
-            self.kept = (0..self.width()).map(|index| walk.to(model, self, index).clone()).collect();
-            self.kept_depth = self.depth();
+            self.cached = (0..self.width()).map(|index| walk.advance_to(model, self, index).clone()).collect();
+            self.cached_depth = self.depth();
         }
     }
 
     /// Returns the steps from the initial state to the node at the given position.
-    pub fn path(&self, model: &M, Place { depth, mut index }: Place) -> Vec<M::Step> {
+    pub fn path(&self, model: &M, Position { depth, mut index }: Position) -> Vec<M::Step> {
         let mut step_indices = Vec::new();
         for level in self.levels[..depth].iter().rev() {
             let edge = Cursor::default().seek(level, index);
@@ -187,7 +187,7 @@ struct Frame<M: Model> {
     node: Option<Node<M>>,
     /// The steps of the node's parent, whose index is `parent_index`.
     steps: Vec<M::Step>,
-    /*>>parent_index*/ steps_of: Option<usize>,
+    parent_index: Option<usize>,
 }
 
 impl<M: Model> Walk<M> {
@@ -196,9 +196,9 @@ impl<M: Model> Walk<M> {
     }
 
     /// Moves to the node at `index` of the last level and returns it.
-    /*>>advance_to*/ pub fn to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
-        let levels = &tree.levels[tree.kept_depth..];
-        let empty_frame = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), steps_of: None };
+    pub fn advance_to<'a>(&'a mut self, model: &M, tree: &'a Tree<M>, mut index: usize) -> &'a Node<M> {
+        let levels = &tree.levels[tree.cached_depth..];
+        let empty_frame = || Frame { cursor: Cursor::default(), node: None, steps: Vec::new(), parent_index: None };
         self.frames.resize_with(levels.len(), empty_frame);
 
         // Climb to the nearest ancestor that is already computed, then replay the steps back down.
@@ -208,15 +208,15 @@ impl<M: Model> Walk<M> {
             index = self.frames[top].cursor.seek(&levels[top], index).parent;
         }
         let (above, below) = self.frames.split_at_mut(top);
-        let mut node = above.last().and_then(|frame| frame.node.as_ref()).unwrap_or_else(|| &tree.kept[index]);
+        let mut node = above.last().and_then(|frame| frame.node.as_ref()).unwrap_or_else(|| &tree.cached[index]);
         for frame in below {
             let Edge { parent, step } = frame.cursor.edge;
-            if frame.steps_of.replace(parent) != Some(parent) {
+            if frame.parent_index.replace(parent) != Some(parent) {
                 frame.steps.clear();
                 model.steps(&node.state, &mut frame.steps);
             }
             let state = model.next(&node.state, &frame.steps[step]).expect("the step led to a state before");
-            node = frame.node.insert(Node::new(model, state, node.owed));
+            node = frame.node.insert(Node::new(model, state, node.unmet));
         }
         node
     }

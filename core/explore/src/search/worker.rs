@@ -93,7 +93,7 @@ impl<M: Model> Worker<M> {
         let Batch { model, tree, seen, open } = *batch;
         let mut expansion = Expansion::default();
         for parent in parents {
-            let from = self.walk.to(model, tree, parent);
+            let from = self.walk.advance_to(model, tree, parent);
             let before = expansion.transitions;
             self.steps.clear();
             model.steps(&from.state, &mut self.steps);
@@ -101,18 +101,23 @@ impl<M: Model> Worker<M> {
                 let Some(state) = model.next(&from.state, transition) else { continue };
                 expansion.transitions += 1;
                 let fingerprint = model.fingerprint(&state);
-                let node = Node::new(model, state, from.owed);
+                let node = Node::new(model, state, from.unmet);
                 let key = node.key(fingerprint);
                 let mixed_key = mix(key);
                 if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key) != mixed_key
                     && !seen.contains(key)
                 {
                     let settles = open.settled_by(model, &node.state);
-                    expansion.candidates.push(Candidate { key, fingerprint, edge: Edge { parent, step: step_index }, settles });
+                    expansion.candidates.push(Candidate {
+                        key,
+                        fingerprint,
+                        edge: Edge { parent, step: step_index },
+                        settles,
+                    });
                 }
             }
-            if expansion.transitions == before && from.owed != 0 {
-                expansion.ends.push((parent, from.owed));
+            if expansion.transitions == before && from.unmet != 0 {
+                expansion.ends.push((parent, from.unmet));
             }
         }
         expansion

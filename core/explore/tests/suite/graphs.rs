@@ -39,7 +39,7 @@ impl Model for Graph {
 }
 
 impl Graph {
-    /*>>from_edges*/ fn of(edges: &[&[u32]]) -> Self {
+    fn from_edges(edges: &[&[u32]]) -> Self {
         Self { edges: edges.iter().map(|edges| edges.to_vec()).collect(), properties: Vec::new() }
     }
 
@@ -47,12 +47,14 @@ impl Graph {
     fn random(seed: u32, nodes: u32, terminal_one_in: u64) -> Self {
         let edges = |node| {
             let target = |step| (fingerprint(&(seed, node, step)) % u64::from(nodes + nodes / 16)) as u32;
-            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(terminal_one_in) { 0 } else { 3 }).map(target).collect()
+            (0..if node > 0 && fingerprint(&(seed, node)).is_multiple_of(terminal_one_in) { 0 } else { 3 })
+                .map(target)
+                .collect()
         };
         Self { edges: (0..nodes).map(edges).collect(), properties: Vec::new() }
     }
 
-    /*>>with_property*/ fn asking(mut self, expect: Expect, holds: impl Fn(u32) -> bool) -> Self {
+    fn with_property(mut self, expect: Expect, holds: impl Fn(u32) -> bool) -> Self {
         self.properties.push((expect, (0..self.edges.len() as u32).map(holds).collect()));
         self
     }
@@ -100,9 +102,11 @@ fn counts_and_shortest_paths_match_the_reference_search() {
         let graph = Graph::random(seed, nodes, u64::from(nodes / 2));
         let rare = one_in(u64::from(nodes), seed);
         let graph = match kind {
-            0 => graph.asking(Expect::Always, |node| !rare(node)),
-            1 => graph.asking(Expect::Sometimes, rare),
-            _ => graph.asking(Expect::Eventually, one_in(4, seed)).asking(Expect::Eventually, one_in(5, !seed)),
+            0 => graph.with_property(Expect::Always, |node| !rare(node)),
+            1 => graph.with_property(Expect::Sometimes, rare),
+            _ => graph
+                .with_property(Expect::Eventually, one_in(4, seed))
+                .with_property(Expect::Eventually, one_in(5, !seed)),
         };
         let report = graph.explore(Limits::default());
         let shortest: Vec<_> = (0..graph.properties.len()).map(|property| graph.shortest(property)).collect();
@@ -128,11 +132,11 @@ fn counts_and_shortest_paths_match_the_reference_search() {
 
 #[test]
 fn the_report_does_not_depend_on_the_number_of_threads() {
-    let base_graph = || Graph::random(1, 20_000, u64::MAX).asking(Expect::Sometimes, one_in(9000, 1));
+    let base_graph = || Graph::random(1, 20_000, u64::MAX).with_property(Expect::Sometimes, one_in(9000, 1));
     let graphs = [
         base_graph(),
-        base_graph().asking(Expect::Always, |node| node != 12_345),
-        base_graph().asking(Expect::Eventually, one_in(3, 2)),
+        base_graph().with_property(Expect::Always, |node| node != 12_345),
+        base_graph().with_property(Expect::Eventually, one_in(3, 2)),
     ];
     for graph in graphs {
         for limits in [Limits::default(), Limits { states: 7777, ..Limits::default() }] {
@@ -147,7 +151,8 @@ fn the_report_does_not_depend_on_the_number_of_threads() {
 
 #[test]
 fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
-    let graph = Graph::of(&[&[1, 2], &[4], &[3], &[4], &[]]).asking(Expect::Eventually, |node| node == 1);
+    let graph =
+        Graph::from_edges(&[&[1, 2], &[4], &[3], &[4], &[]]).with_property(Expect::Eventually, |node| node == 1);
     let report = graph.explore(Limits::default());
     assert_eq!(report.states, 5);
     assert_eq!(report.findings[0].path.clone(), Some(vec![2, 3, 4]));
@@ -155,14 +160,15 @@ fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
 
 #[test]
 fn a_cycle_is_no_counterexample_to_eventually() {
-    let report =
-        Graph::of(&[&[1], &[0, 2], &[]]).asking(Expect::Eventually, |node| node == 2).explore(Limits::default());
+    let report = Graph::from_edges(&[&[1], &[0, 2], &[]])
+        .with_property(Expect::Eventually, |node| node == 2)
+        .explore(Limits::default());
     assert_eq!(report.findings[0].holds(report.complete), Some(true));
 }
 
 #[test]
 fn a_search_is_complete_exactly_when_its_limits_leave_nothing_out() {
-    let graph = Graph::of(&[&[1, 2], &[3], &[3], &[0]]).asking(Expect::Eventually, |node| node == 0);
+    let graph = Graph::from_edges(&[&[1, 2], &[3], &[3], &[0]]).with_property(Expect::Eventually, |node| node == 0);
     let within = |depth, states| {
         let report = graph.explore(Limits { depth, states, threads: 1 });
         (report.states, report.depth, report.findings[0].holds(report.complete))
@@ -173,7 +179,7 @@ fn a_search_is_complete_exactly_when_its_limits_leave_nothing_out() {
 
 #[test]
 fn a_path_that_the_depth_cuts_off_has_not_ended() {
-    let graph = Graph::of(&[&[1], &[2], &[]]).asking(Expect::Eventually, |_| false);
+    let graph = Graph::from_edges(&[&[1], &[2], &[]]).with_property(Expect::Eventually, |_| false);
     let path = |depth| graph.explore(Limits { depth: Some(depth), ..Limits::default() }).findings.remove(0).path;
     assert_eq!([path(1), path(2)], [None, Some(vec![1, 2])]);
 }
@@ -194,12 +200,12 @@ fn cancelling_stops_at_the_last_reported_counts() {
 #[test]
 fn a_long_chain_and_a_wide_fan_give_their_paths() {
     let chain = Graph { edges: (1..=30_000).map(|next| vec![next]).collect(), properties: Vec::new() };
-    let mut report = chain.asking(Expect::Always, |node| node != 29_999).explore(Limits::default());
+    let mut report = chain.with_property(Expect::Always, |node| node != 29_999).explore(Limits::default());
     assert_eq!(report.findings.remove(0).path, Some((1..30_000).collect()));
 
     let mut fan = Graph { edges: vec![Vec::new(); 20_001], properties: Vec::new() };
     fan.edges[0] = (1..20_000).collect();
     fan.edges[19_000] = vec![20_000];
-    let mut report = fan.asking(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
+    let mut report = fan.with_property(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
     assert_eq!(report.findings.remove(0).path, Some(vec![19_000, 20_000]));
 }

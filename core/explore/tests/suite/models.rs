@@ -7,7 +7,7 @@ use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
 use switchyard_explore::{Describe, Limits, Model, Report, explore};
 
-/*>>explore_fully*/ fn all_of<M: Model>(model: &M) -> Report<M::Step> {
+fn explore_fully<M: Model>(model: &M) -> Report<M::Step> {
     explore(model, &Limits::default(), &mut |_| true)
 }
 
@@ -35,7 +35,7 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     let mut state = model.start();
     let mut in_flight = BTreeSet::from_iter(model.sent_at_start());
     let mut lines = Vec::new();
-    for step in all_of(model).findings.remove(0).path.expect("a counterexample") {
+    for step in explore_fully(model).findings.remove(0).path.expect("a counterexample") {
         let mut steps = Vec::new();
         model.steps(&state, &mut steps);
         let step_texts: BTreeSet<_> = steps.iter().map(|step| model.tell(&state, step).words).collect();
@@ -46,7 +46,11 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
             assert!(in_flight.remove(&(from, description.lane, label)), "{step:?} was not sent");
         }
         in_flight.extend(description.sent.into_iter().map(|(to, label)| (description.lane, to, label)));
-        lines.push(description.becomes.map_or(description.words.clone(), |(change, _)| format!("{}: {change}", description.words)));
+        lines.push(
+            description
+                .becomes
+                .map_or(description.words.clone(), |(change, _)| format!("{}: {change}", description.words)),
+        );
         state = model.next(&state, &step).expect("a step of a path leads somewhere");
     }
     assert!(!model.holds(0, &state));
@@ -56,7 +60,7 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
 #[test]
 fn two_phase_commit_has_the_published_numbers_of_states() {
     for (managers, states) in [(3, 288), (5, 8_832), (7, 296_448)] {
-        let report = all_of(&commit(managers));
+        let report = explore_fully(&commit(managers));
         assert_eq!(report.states, states);
         assert_eq!(verdicts(&report), vec![Some(true); 3]);
         // Each manager prepares, is counted and learns; the coordinator decides once.
@@ -66,7 +70,7 @@ fn two_phase_commit_has_the_published_numbers_of_states() {
 
 #[test]
 fn paxos_has_as_many_states_as_the_example_of_stateright() {
-    let report = all_of(&Paxos::default());
+    let report = explore_fully(&Paxos::default());
     assert_eq!(report.states, 16_668);
     assert_eq!(verdicts(&report), vec![Some(true); 2]);
     assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(8));
@@ -75,7 +79,7 @@ fn paxos_has_as_many_states_as_the_example_of_stateright() {
 #[test]
 fn no_two_states_of_paxos_share_a_fingerprint() {
     let paxos = Paxos::default();
-    assert_eq!(all_of(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
+    assert_eq!(explore_fully(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
 }
 
 /// Takes each step in one copy of the state per permutation of the managers' names. The states of the copies form one orbit.
@@ -104,8 +108,8 @@ fn symmetry_leaves_one_state_of_each_orbit() {
                 open.push(copies.iter().zip(&renamings).map(take).collect());
             }
         }
-        assert_eq!(all_of(&model).states, seen.len() as u64);
-        let report = all_of(&TwoPhaseCommit { symmetry: true, ..model });
+        assert_eq!(explore_fully(&model).states, seen.len() as u64);
+        let report = explore_fully(&TwoPhaseCommit { symmetry: true, ..model });
         assert_eq!(report.states, orbits.len() as u64);
         assert_eq!(verdicts(&report), vec![Some(true); 3]);
     }
@@ -135,9 +139,9 @@ fn a_leader_that_insists_on_its_own_value_lets_each_client_read_the_other_s() {
 
 #[test]
 fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
-    assert_eq!(all_of(&commit(0)), all_of(&commit(1)));
+    assert_eq!(explore_fully(&commit(0)), explore_fully(&commit(1)));
     let largest = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
     assert_eq!(largest.lanes().len(), 16);
-    assert_eq!(verdicts(&all_of(&largest)), vec![Some(true); 3]);
+    assert_eq!(verdicts(&explore_fully(&largest)), vec![Some(true); 3]);
     assert_eq!(Paxos { clients: u8::MAX, own_value: false }.lanes(), ["S1", "S2", "S3", "C1", "C2", "C3"]);
 }

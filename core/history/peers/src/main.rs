@@ -26,7 +26,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     let name = format!("{} etcd logs", logs.len());
     compare(&name, &logs, "porcupine-rs", &|index| porcupine_rs::check_operations(&peer_input[index]));
     let peer_input: Vec<_> = peer_input.iter().map(|operations| models::actions(operations)).collect();
-    compare(&name, &logs, "todc-utils", &|index| todc_utils::WGLChecker::<Register>::is_linearizable(peer_input[index].clone()));
+    compare(&name, &logs, "todc-utils", &|index| {
+        todc_utils::WGLChecker::<Register>::is_linearizable(peer_input[index].clone())
+    });
     for name in ["c01-ok", "c01-bad", "c10-ok", "c10-bad", "c50-ok", "c50-bad"] {
         let history = read(&fs::read_to_string(folder.join(format!("kv/{name}.txt")))?)?;
         let peer_input = models::operations::<KeyValue>(&history);

@@ -12,8 +12,9 @@ pub trait Translated: Model {
 }
 
 pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
-    let is_relevant =
-        |operation: &&ours::Operation| operation.answer().is_some() || (operation.outcome == Outcome::Unknown && operation.action != Action::Read);
+    let is_relevant = |operation: &&ours::Operation| {
+        operation.answer().is_some() || (operation.outcome == Outcome::Unknown && operation.action != Action::Read)
+    };
     let translate = |operation: &ours::Operation| Operation {
         client_id: Some(operation.client as u32),
         call_time: operation.called,

@@ -61,7 +61,11 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
             };
         }
     }
-    let satisfies = |variant| builder.locate_error(crate::causal::check(&builder.history, variant, Work::DEFAULT)).map(|verdict| holds(&verdict));
+    let satisfies = |variant| {
+        builder
+            .locate_error(crate::causal::check(&builder.history, variant, Work::DEFAULT))
+            .map(|verdict| holds(&verdict))
+    };
     let causal = satisfies(Causal::Weak)?;
     let convergent = satisfies(Causal::Convergent)?;
     let memory = satisfies(Causal::Memory)?;
@@ -93,7 +97,7 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         builder.next_client();
         let read = builder.add(&step, Value::Nil, Action::Read, value.value());
         read.called = started.integer()?;
-read.answered = Some(read.called);
+        read.answered = Some(read.called);
     }
     builder.history.operations.sort_by_key(|operation| operation.called);
     let lags = builder.locate_error(crate::staleness::lags(&builder.history, Work::DEFAULT))?;
@@ -140,8 +144,10 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         return Err(builder.steps[*read].problem("a value is read that no operation wrote"));
     }
     let has_anomaly = |wanted| {
-        let is_found =
-            verdict.findings.iter().any(|finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
+        let is_found = verdict
+            .findings
+            .iter()
+            .any(|finding| matches!(finding, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
         (is_found || verdict.caveat.is_none()).then_some(is_found)
     };
     Ok(json!({

@@ -113,11 +113,14 @@ fn value(json: &Json) -> Value {
         Json::Bool(flag) => Value::Flag(*flag),
         Json::Number(number) => {
             // An `f64` represents integers exactly only up to about 9e15.
-            let integer = number.as_f64().filter(|float| float.trunc() == *float && float.abs() < 9e15).map(|float| float as i64);
+            let integer =
+                number.as_f64().filter(|float| float.trunc() == *float && float.abs() < 9e15).map(|float| float as i64);
             number.as_i64().or(integer).map_or_else(|| Value::Text(number.to_string()), Value::Int)
         }
         Json::String(text) => text.as_str().into(),
         Json::Array(items) => Value::List(items.iter().map(value).collect()),
-        Json::Object(fields) => Value::Map(fields.iter().map(|(key, field)| (key.as_str().into(), value(field))).collect()),
+        Json::Object(fields) => {
+            Value::Map(fields.iter().map(|(key, field)| (key.as_str().into(), value(field))).collect())
+        }
     }
 }

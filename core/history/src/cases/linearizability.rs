@@ -46,7 +46,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
                     None => argument.value(),
                 };
                 let (key, argument) = split_key(model, verb.0, argument);
-                builder.call(&client, Call { verb, key, argument, place: Place { line, column: 0 } }, time)
+                builder.call(&client, Call { verb, key, argument, position: Place { line, column: 0 } }, time)
             }
             "ret" => builder.answer(&client, Outcome::Ok(verb_or_result.value()), time),
             "fail" => builder.answer(&client, Outcome::Failed, time),

@@ -36,7 +36,8 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             Err(refusal) => json!(format!("{refusal:?}")),
         });
     }
-    let events = events.iter().map(|event| json!([sessions.all[event.session], format!("{:?}", event.change), event.path]));
+    let events =
+        events.iter().map(|event| json!([sessions.names[event.session], format!("{:?}", event.change), event.path]));
     Ok(json!({"results": results, "events": events.collect::<Vec<_>>()}))
 }
 

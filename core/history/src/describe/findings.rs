@@ -115,7 +115,8 @@ impl Describer<'_> {
 }
 
 fn format_steps(heading: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String> {
-    let omitted = steps.len().checked_sub(STEPS_MAX).filter(|omitted| *omitted > 0).map(|omitted| format!("and {omitted} more"));
+    let omitted =
+        steps.len().checked_sub(STEPS_MAX).filter(|omitted| *omitted > 0).map(|omitted| format!("and {omitted} more"));
     let steps = steps.take(STEPS_MAX).chain(omitted).map(|step| format!("  {step}"));
     [heading.to_owned()].into_iter().chain(steps).collect()
 }

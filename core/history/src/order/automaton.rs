@@ -23,7 +23,7 @@ pub(super) enum Rule {
 
 impl Rule {
     /// Returns whether the rule always results in the same state. Such rules reach finitely many states however often they are applied.
-    /*>>has_fixed_result*/ pub(super) fn leaves_one_state(self) -> bool {
+    pub(super) fn has_fixed_result(self) -> bool {
         matches!(self, Self::Set(_) | Self::Swap(..))
     }
 }

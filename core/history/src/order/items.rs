@@ -29,7 +29,7 @@ pub(super) struct Item {
     /// The client's last completed item before this one, unless real time already implies that order. Set only for operations without a response.
     pub(super) predecessor: usize,
     /// An earlier item with the same key and action, which must be used first. Set only for operations without a response.
-    /*>>earlier_duplicate*/ pub(super) twin: usize,
+    pub(super) earlier_duplicate: usize,
 }
 
 pub(super) struct Items {
@@ -78,7 +78,7 @@ impl Items {
                 lane: NONE,
                 next_in_lane: NONE,
                 predecessor: NONE,
-                twin: NONE,
+                earlier_duplicate: NONE,
             }
         };
         let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
@@ -107,11 +107,15 @@ impl Items {
                 while self.all[first_end].next_in_lane != NONE {
                     first_end += 1;
                 }
-                self.append(client_predecessor.or(self.all[first_end].precedes(&self.all[item_index]).then_some(first_end)), item_index);
+                self.append(
+                    client_predecessor.or(self.all[first_end].precedes(&self.all[item_index]).then_some(first_end)),
+                    item_index,
+                );
             } else if let Some(client_predecessor) = client_predecessor {
                 self.all[item_index].predecessor = client_predecessor;
             } else {
-                self.all[item_index].twin = last_duplicate.insert((&operation.key, &operation.action), item_index).unwrap_or(NONE);
+                self.all[item_index].earlier_duplicate =
+                    last_duplicate.insert((&operation.key, &operation.action), item_index).unwrap_or(NONE);
             }
         }
     }

@@ -20,7 +20,7 @@ const TURN_LENGTH_MIN: usize = 64;
 pub(super) struct KeySearch<'h> {
     history: &'h History,
     /// The indices in the history of this key's operations.
-    /*>>indices*/ chosen: &'h [usize],
+    indices: &'h [usize],
     search: Search<'h>,
     relaxed: Option<Box<Search<'h>>>,
     /// Whether the first turn ended without a result.
@@ -32,25 +32,25 @@ pub(super) struct KeySearch<'h> {
 impl<'h> KeySearch<'h> {
     pub(super) fn new(history: &'h History, indices: &'h [usize]) -> Self {
         let search = Search::new(history, indices, OrderConstraints::RealTime);
-        Self { history, chosen: indices, search, relaxed: None, is_hard: false, blocker: None }
+        Self { history, indices, search, relaxed: None, is_hard: false, blocker: None }
     }
 
     /// Continues the search for `work_per_operation` units per operation, but for at most a quarter of the remaining `work`.
     pub(super) fn take_turn(&mut self, work: &mut Work, work_per_operation: u64) -> Option<SearchOutcome> {
         let history = self.history;
-        let turn_budget = work_per_operation.saturating_mul(self.chosen.len().max(TURN_LENGTH_MIN) as u64);
+        let turn_budget = work_per_operation.saturating_mul(self.indices.len().max(TURN_LENGTH_MIN) as u64);
         let pause_at = |work: Work| Work(work.0 - turn_budget.min(work.0.div_ceil(4)));
         if let Some(outcome) = self.search.run(work, pause_at(*work)) {
             return Some(outcome);
         }
         if !std::mem::replace(&mut self.is_hard, true) {
             if history.model == Model::Transactions
-                && let Some(order) = registers::order(history, self.chosen, Work(work.0 / 2))
+                && let Some(order) = registers::order(history, self.indices, Work(work.0 / 2))
             {
                 return Some(SearchOutcome::Found(order));
             }
-            self.blocker = first_stale_read(history, self.chosen);
-            self.relaxed = Search::new(history, self.chosen, OrderConstraints::RealTime).relaxed().map(Box::new);
+            self.blocker = first_stale_read(history, self.indices);
+            self.relaxed = Search::new(history, self.indices, OrderConstraints::RealTime).relaxed().map(Box::new);
         }
         if let Some(outcome) = self.relaxed.as_mut().and_then(|relaxed| relaxed.run(work, pause_at(*work))) {
             self.relaxed = None;
@@ -59,7 +59,9 @@ impl<'h> KeySearch<'h> {
                 self.blocker = blockers.min_by_key(|&blocker| (history.operations[blocker].answered, blocker));
             }
         }
-        self.blocker.filter(|&blocker| self.search.has_reached(blocker)).map(|_| SearchOutcome::Stuck(self.search.dead_end()))
+        self.blocker
+            .filter(|&blocker| self.search.has_reached(blocker))
+            .map(|_| SearchOutcome::Stuck(self.search.dead_end()))
     }
 }
 

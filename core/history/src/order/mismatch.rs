@@ -15,7 +15,8 @@ const LATER_MAX: usize = 1;
 pub(super) fn explain(history: &History, dead_end: &DeadEnd, constraints: OrderConstraints) -> Mismatch {
     let mismatched = &history.operations[dead_end.operation];
     let mut reached = history.start(&mismatched.key);
-    for operation in dead_end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == mismatched.key)
+    for operation in
+        dead_end.prefix.iter().map(|&index| &history.operations[index]).filter(|other| other.key == mismatched.key)
     {
         history.model.apply(&mut reached, operation);
     }
@@ -23,7 +24,7 @@ pub(super) fn explain(history: &History, dead_end: &DeadEnd, constraints: OrderC
     states.extend(dead_end.states.iter().filter(|state| **state != reached).cloned());
     let appends = |other: &Operation| other.key == mismatched.key && matches!(other.action, Action::Append(_));
     let required = required_state(history.model, mismatched).filter(|_| !history.operations.iter().any(appends));
-    let explainer = Case { history, mismatch: dead_end.operation, constraints };
+    let explainer = Explainer { history, mismatch: dead_end.operation, constraints };
     let alternatives = required.as_ref().map_or_else(Vec::new, |required| explainer.alternatives(required));
     Mismatch { operation: dead_end.operation, states, needs: required, alternatives }
 }
@@ -34,20 +35,22 @@ pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch
     Mismatch { states: Vec::new(), ..explain(history, &dead_end, OrderConstraints::RealTime) }
 }
 
-/*>>Explainer*/ struct Case<'h> {
+struct Explainer<'h> {
     history: &'h History,
     mismatch: usize,
     constraints: OrderConstraints,
 }
 
-impl Case<'_> {
+impl Explainer<'_> {
     fn alternatives(&self, required: &Value) -> Vec<Alternative> {
         let operations = &self.history.operations;
         let model = self.history.model;
         let mismatched = &operations[self.mismatch];
         let provides = |&index: &usize| {
             let other = &operations[index];
-            index != self.mismatch && other.key == mismatched.key && written_state(model, other).as_ref() == Some(required)
+            index != self.mismatch
+                && other.key == mismatched.key
+                && written_state(model, other).as_ref() == Some(required)
         };
         let (later, earlier): (Vec<_>, Vec<_>) =
             (0..operations.len()).filter(provides).partition(|&source| self.is_before(self.mismatch, source));

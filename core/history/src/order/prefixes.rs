@@ -11,9 +11,9 @@ pub(super) type State = u32;
 pub(super) const UNREAD: State = State::MAX;
 
 pub(super) struct Prefixes<'h> {
-    /*>>holds_lists*/ of_lists: bool,
+    holds_lists: bool,
     /// The encoded values that reads and compare-and-set operations expect. Invariant: sorted, distinct, and the first is empty.
-    /*>>read_values*/ sought: Vec<Cow<'h, [u8]>>,
+    read_values: Vec<Cow<'h, [u8]>>,
     /// The state number of the empty prefix of each entry in `read_values`.
     starts: Vec<State>,
 }
@@ -22,8 +22,9 @@ impl<'h> Prefixes<'h> {
     /// Builds the numbering. Returns `None` unless the operations at `indices` include appends, and their values are all strings or all lists.
     pub(super) fn new(history: &'h History, indices: &[usize]) -> Option<Self> {
         let operations = || indices.iter().map(|&index| &history.operations[index]);
-        let makes_list =
-            |operation: &Operation| if let Action::Append(item) = &operation.action { Some(item.as_text().is_none()) } else { None };
+        let makes_list = |operation: &Operation| {
+            if let Action::Append(item) = &operation.action { Some(item.as_text().is_none()) } else { None }
+        };
         let holds_lists = operations().find_map(makes_list).filter(|_| history.model == Model::KeyValue)?;
         let has_expected_type = |value: &Value| match value {
             Value::Text(_) => !holds_lists,
@@ -53,32 +54,32 @@ impl<'h> Prefixes<'h> {
             starts.push(end);
             end = end.checked_add(State::try_from(bytes.len() + 1).ok()?)?;
         }
-        Some(Self { of_lists: holds_lists, sought: read_values, starts })
+        Some(Self { holds_lists, read_values, starts })
     }
 
     /// Returns the bytes that appending `value` adds to a state.
     pub(super) fn suffix(&self, value: &'h Value) -> Cow<'h, [u8]> {
-        if self.of_lists { encode_items(std::slice::from_ref(value)) } else { encode(value) }
+        if self.holds_lists { encode_items(std::slice::from_ref(value)) } else { encode(value) }
     }
 
     pub(super) fn state(&self, value: &Value) -> State {
         let bytes = encode(value);
-        let index = self.sought.partition_point(|other| *other < bytes);
-        let found = self.sought.get(index).is_some_and(|other| other.starts_with(&bytes));
+        let index = self.read_values.partition_point(|other| *other < bytes);
+        let found = self.read_values.get(index).is_some_and(|other| other.starts_with(&bytes));
         if found { self.starts[index] + bytes.len() as State } else { UNREAD }
     }
 
     /// Returns the state after appending `suffix`, and the work spent on finding it.
     pub(super) fn append(&self, state: State, suffix: &[u8]) -> (State, usize) {
         let Some((first, length)) = self.locate(state) else { return (UNREAD, 0) };
-        let (prefix, rest) = self.sought[first].split_at(length);
+        let (prefix, rest) = self.read_values[first].split_at(length);
         if rest.starts_with(suffix) {
             return (state + suffix.len() as State, 4 + suffix.len() / 32);
         }
         let is_less = |other: &Cow<[u8]>| other.strip_prefix(prefix).is_some_and(|rest| rest < suffix);
-        let index = first + self.sought[first..].partition_point(is_less);
+        let index = first + self.read_values[first..].partition_point(is_less);
         let found = self
-            .sought
+            .read_values
             .get(index)
             .and_then(|other| other.strip_prefix(prefix))
             .is_some_and(|tail| tail.starts_with(suffix));
@@ -88,8 +89,8 @@ impl<'h> Prefixes<'h> {
 
     /// Returns the string that `state` represents, or `None` for [`UNREAD`] and for lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
-        let (first, length) = self.locate(state).filter(|_| !self.of_lists)?;
-        Some(Model::KeyValue.canonical_state(&str::from_utf8(&self.sought[first][..length]).ok()?.into()))
+        let (first, length) = self.locate(state).filter(|_| !self.holds_lists)?;
+        Some(Model::KeyValue.canonical_state(&str::from_utf8(&self.read_values[first][..length]).ok()?.into()))
     }
 
     fn locate(&self, state: State) -> Option<(usize, usize)> {

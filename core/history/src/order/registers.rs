@@ -33,7 +33,7 @@ pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Opt
         while search.path.len() > depth {
             search.undo();
         }
-        search.place(item);
+        search.push_item(item);
     }
     Some(search.path.iter().map(|item| search.items.all[*item].operation).collect())
 }
@@ -156,8 +156,9 @@ impl Search {
         *cost += self.items.lane_heads.len();
         for item in answered.chain(self.optional.iter().copied().take_while(is_called)) {
             *cost += 2 * self.transactions[item].size();
-            let follows_client =
-                all.get(all[item].predecessor).is_none_or(|entry| self.items.lane_heads[entry.lane] > all[item].predecessor);
+            let follows_client = all
+                .get(all[item].predecessor)
+                .is_none_or(|entry| self.items.lane_heads[entry.lane] > all[item].predecessor);
             if !follows_client || !self.fits(item) {
                 continue;
             }
@@ -178,7 +179,8 @@ impl Search {
             let version = &self.versions[*write];
             let current = self.current(*write);
             let other_writer = self.registers[version.key].writers.iter().find(|other| **other != item);
-            let is_early = other_writer.is_some_and(|other_writer| self.items.all[*other_writer].deadline < version.last_read);
+            let is_early =
+                other_writer.is_some_and(|other_writer| self.items.all[*other_writer].deadline < version.last_read);
             !(self.hides_version(item, *write) && self.versions[current].writers == 0
                 || is_early && version.writers == 1)
         };
@@ -201,7 +203,7 @@ impl Search {
         *self.registers[self.versions[version].key].versions.last().expect("the initial version stays")
     }
 
-    /*>>push_item*/ fn place(&mut self, item: usize) {
+    fn push_item(&mut self, item: usize) {
         self.path.push(item);
         match self.items.all[item] {
             entry if item < self.items.answered_count => self.items.lane_heads[entry.lane] = entry.next_in_lane,

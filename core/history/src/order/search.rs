@@ -95,7 +95,7 @@ impl<'h> Search<'h> {
 
     /// Relaxes the search so that writes without a response can take effect repeatedly. Returns `None` if there is no such write.
     pub(super) fn relaxed(self) -> Option<Self> {
-        let has_any = self.items.all[self.items.answered_count..].iter().any(|item| item.rule.leaves_one_state());
+        let has_any = self.items.all[self.items.answered_count..].iter().any(|item| item.rule.has_fixed_result());
         has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
@@ -110,7 +110,7 @@ impl<'h> Search<'h> {
             if std::mem::replace(&mut self.has_begun, true) {
                 let Some(next) = self.moves.pop() else { return Some(SearchOutcome::Stuck(self.dead_end())) };
                 self.backtrack_to(next.depth);
-                self.place(next.item, next.state);
+                self.push_item(next.item, next.state);
             }
             let front = self.place_reads(*work);
             if front == NONE {
@@ -144,7 +144,7 @@ impl<'h> Search<'h> {
                     && !self.is_over_budget(work)
                     && let Some(state) = self.automaton.step(self.items.states[item.key_index], item.rule)
                 {
-                    self.place(self.items.lane_heads[lane], state);
+                    self.push_item(self.items.lane_heads[lane], state);
                 }
             }
             if self.path.len() == depth {
@@ -172,7 +172,7 @@ impl<'h> Search<'h> {
             }
             self.automaton.unpaid_work += 1;
             let is_unplaced = |other| other != NONE && !self.is_placed(other);
-            if !self.is_placed(index) && !is_unplaced(item.predecessor) && !is_unplaced(item.twin) {
+            if !self.is_placed(index) && !is_unplaced(item.predecessor) && !is_unplaced(item.earlier_duplicate) {
                 self.add_move(index);
             }
         }
@@ -214,8 +214,8 @@ impl<'h> Search<'h> {
         }
     }
 
-    /*>>push_item*/ fn place(&mut self, item: usize, state: State) {
-        let before = self.flip(item, state);
+    fn push_item(&mut self, item: usize, state: State) {
+        let before = self.toggle_item(item, state);
         self.path.push((item, before));
         self.automaton.unpaid_work += 2;
         if item < self.items.answered_count {
@@ -228,7 +228,7 @@ impl<'h> Search<'h> {
         while self.path.len() > depth
             && let Some((item, before)) = self.path.pop()
         {
-            self.flip(item, before);
+            self.toggle_item(item, before);
             if item < self.items.answered_count {
                 self.items.lane_heads[self.items.all[item].lane] = item;
                 self.placed -= 1;
@@ -238,9 +238,9 @@ impl<'h> Search<'h> {
     }
 
     /// Toggles `item` in the position and sets its key to `state`, for both placing and backtracking. Returns the previous state.
-    /*>>toggle_item*/ fn flip(&mut self, item: usize, state: State) -> State {
+    fn toggle_item(&mut self, item: usize, state: State) -> State {
         match item.checked_sub(self.items.answered_count) {
-            Some(_) if self.reuses_open_writes && self.items.all[item].rule.leaves_one_state() => {}
+            Some(_) if self.reuses_open_writes && self.items.all[item].rule.has_fixed_result() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
             None => self.hash ^= zobrist_hash(item as u64),
         }

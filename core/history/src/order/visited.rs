@@ -42,7 +42,8 @@ impl VisitedSet {
             let index = visit as usize;
             *cost += 2 + used.len();
             let earlier = &self.used[index * used.len()..][..used.len()];
-            if self.hashes[index] == hash && earlier.iter().zip(used).all(|(earlier, current)| earlier & !current == 0) {
+            if self.hashes[index] == hash && earlier.iter().zip(used).all(|(earlier, current)| earlier & !current == 0)
+            {
                 return false;
             }
             visit = self.links[index];

@@ -7,7 +7,7 @@ const DEPTH_MAX: usize = 64;
 
 pub(super) struct Reader<'t> {
     text: &'t str,
-    /*>>offset*/ at: usize,
+    offset: usize,
     /// The last computed position, with its byte offset. Invariant: not beyond `offset`.
     last_position: (usize, Place),
 }
@@ -29,12 +29,12 @@ pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
     let mut reader = Reader::new(text, start);
     let value = reader.value(0)?;
     reader.skip_blanks();
-    if reader.rest().is_empty() { Ok(value) } else { Err(reader.place().error("expected nothing after the value")) }
+    if reader.rest().is_empty() { Ok(value) } else { Err(reader.position().error("expected nothing after the value")) }
 }
 
 impl<'t> Reader<'t> {
     pub(super) fn new(text: &'t str, start: Place) -> Self {
-        Self { text, at: 0, last_position: (0, start) }
+        Self { text, offset: 0, last_position: (0, start) }
     }
 
     /// Consumes the opening bracket of a list, if there is one, and returns the matching closing bracket.
@@ -45,7 +45,7 @@ impl<'t> Reader<'t> {
             b'(' => b')',
             _ => return None,
         };
-        self.at += 1;
+        self.offset += 1;
         Some(closer)
     }
 
@@ -55,15 +55,15 @@ impl<'t> Reader<'t> {
             self.skip_blanks();
             match (self.peek(), closer) {
                 (Some(b'#'), _) if self.rest().starts_with("#_") => {
-                    self.at += 2;
+                    self.offset += 2;
                     self.value(depth + 1)?;
                 }
                 (None, None) => return Ok(false),
                 (None, Some(closer)) => {
-                    return Err(self.place().error(format!("the text ends here: expected {}", char::from(closer))));
+                    return Err(self.position().error(format!("the text ends here: expected {}", char::from(closer))));
                 }
                 (next, _) if next == closer => {
-                    self.at += 1;
+                    self.offset += 1;
                     return Ok(false);
                 }
                 _ => return Ok(true),
@@ -73,10 +73,12 @@ impl<'t> Reader<'t> {
 
     pub(super) fn value(&mut self, depth: usize) -> Result<Value, Error> {
         if depth > DEPTH_MAX {
-            return Err(self.place().error(format!("this is nested too deeply: expected at most {DEPTH_MAX} levels")));
+            return Err(self
+                .position()
+                .error(format!("this is nested too deeply: expected at most {DEPTH_MAX} levels")));
         }
         if !self.has_more(None, depth)? {
-            return Err(self.place().error("the text ends here: expected a value"));
+            return Err(self.position().error("the text ends here: expected a value"));
         }
         if let Some(closer) = self.open_list() {
             return self.values(closer, depth).map(Value::List);
@@ -85,7 +87,7 @@ impl<'t> Reader<'t> {
             [b'{', ..] => self.map(depth),
             [b'"', ..] => self.string().map(Value::Text),
             [b'#', b'{', ..] => {
-                self.at += 2;
+                self.offset += 2;
                 self.values(b'}', depth).map(Value::List)
             }
             [b'#', next, ..] if *next != b'#' => {
@@ -93,22 +95,22 @@ impl<'t> Reader<'t> {
                 self.value(depth + 1)
             }
             [closer @ (b']' | b')' | b'}'), ..] => {
-                Err(self.place().error(format!("expected a value, not {}", char::from(*closer))))
+                Err(self.position().error(format!("expected a value, not {}", char::from(*closer))))
             }
             _ => Ok(atom(self.word())),
         }
     }
 
     /// Returns the current line and column. Counting resumes from the previous call, so all calls together take one pass.
-    /*>>position*/ pub(super) fn place(&mut self) -> Place {
+    pub(super) fn position(&mut self) -> Place {
         let (from, mut position) = self.last_position;
-        let mut passed = &self.text[from..self.at];
+        let mut passed = &self.text[from..self.offset];
         if let Some((before, last)) = passed.rsplit_once('\n') {
             position = Place { line: position.line + 1 + before.matches('\n').count(), column: 1 };
             passed = last;
         }
         position.column += passed.chars().count();
-        self.last_position = (self.at, position);
+        self.last_position = (self.offset, position);
         position
     }
 
@@ -121,7 +123,7 @@ impl<'t> Reader<'t> {
     }
 
     fn map(&mut self, depth: usize) -> Result<Value, Error> {
-        self.at += 1;
+        self.offset += 1;
         let mut fields = Vec::new();
         while self.has_more(Some(b'}'), depth)? {
             let is_quoted = self.peek() == Some(b'"');
@@ -129,7 +131,7 @@ impl<'t> Reader<'t> {
             let blanks = self.rest().len() - self.rest().trim_start().len();
             let after = &self.rest()[blanks..];
             if is_quoted && after.starts_with(':') && (blanks == 0 || !after[1..].starts_with(char::is_alphabetic)) {
-                self.at += blanks + 1;
+                self.offset += blanks + 1;
             }
             fields.push((key, self.value(depth + 1)?));
         }
@@ -144,7 +146,7 @@ impl<'t> Reader<'t> {
         while let Some((offset, ch)) = chars.next() {
             match ch {
                 '"' => {
-                    self.at += offset + 1;
+                    self.offset += offset + 1;
                     return Ok(text);
                 }
                 '\\' => match chars.next().map(|(_, escaped)| escaped) {
@@ -164,7 +166,7 @@ impl<'t> Reader<'t> {
                 _ => text.push(ch),
             }
         }
-        Err(self.place().error("this text has no end: expected a closing \""))
+        Err(self.position().error("this text has no end: expected a closing \""))
     }
 
     /// Consumes a token up to the next whitespace or delimiter, taking at least one character.
@@ -172,13 +174,13 @@ impl<'t> Reader<'t> {
         let rest = self.rest();
         let ends = |byte: &u8| byte.is_ascii_whitespace() || b",;\"()[]{}".contains(byte);
         let length = rest.as_bytes().iter().skip(1).position(ends).map_or(rest.len(), |end| end + 1);
-        self.at += length;
+        self.offset += length;
         &rest[..length]
     }
 
     fn skip_blanks(&mut self) {
         while let Some(byte) = self.peek() {
-            self.at += match byte {
+            self.offset += match byte {
                 b';' => self.rest().find('\n').unwrap_or(self.rest().len()),
                 byte if byte == b',' || byte.is_ascii_whitespace() => 1,
                 _ => return,
@@ -187,11 +189,11 @@ impl<'t> Reader<'t> {
     }
 
     fn rest(&self) -> &'t str {
-        &self.text[self.at..]
+        &self.text[self.offset..]
     }
 
     fn peek(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+        self.text.as_bytes().get(self.offset).copied()
     }
 }
 

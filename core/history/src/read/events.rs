@@ -9,7 +9,7 @@ pub(crate) struct Call {
     pub(crate) verb: (Verb, &'static str),
     pub(crate) key: Value,
     pub(crate) argument: Value,
-    /*>>position*/ pub(crate) place: Place,
+    pub(crate) position: Place,
 }
 
 #[derive(Default)]
@@ -22,12 +22,21 @@ pub(crate) struct HistoryBuilder {
 
 impl HistoryBuilder {
     pub(crate) fn call(&mut self, client: &Value, call: Call, time: i64) -> Result<(), String> {
-        let Call { verb: (verb, name), key, argument, place: position } = call;
+        let Call { verb: (verb, name), key, argument, position } = call;
         let action = verb.action(argument)?;
         let client = self.client_index(client);
         self.open[client] = Some(self.operations.len());
         let outcome = Outcome::Unknown;
-        self.operations.push(Operation { client, name, key, action, outcome, called: time, answered: None, place: position });
+        self.operations.push(Operation {
+            client,
+            name,
+            key,
+            action,
+            outcome,
+            called: time,
+            answered: None,
+            place: position,
+        });
         Ok(())
     }
 
@@ -54,12 +63,12 @@ impl HistoryBuilder {
     }
 
     pub(crate) fn finish(self, model: Model) -> History {
-        History { model, initial: Value::Nil, clients: self.clients.all, operations: self.operations, decimals: 0 }
+        History { model, initial: Value::Nil, clients: self.clients.names, operations: self.operations, decimals: 0 }
     }
 
     fn client_index(&mut self, client: &Value) -> usize {
         let client_index = self.clients.intern(client);
-        self.open.resize(self.clients.all.len(), None);
+        self.open.resize(self.clients.names.len(), None);
         client_index
     }
 }

@@ -26,7 +26,7 @@ struct Event {
     key: Value,
     value: Value,
     time: Option<i64>,
-    /*>>position*/ place: Place,
+    position: Place,
 }
 
 /// Parses events written as maps, either in sequence or inside a list.
@@ -35,14 +35,14 @@ pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History
     let mut events = Vec::new();
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
-        let position = reader.place();
+        let position = reader.position();
         match event_of_map(reader.value(0)?, position).map_err(|message| position.error(message))? {
             Some(event) => events.push(event),
             None => left_out.push(position.line),
         }
     }
     if reader.has_more(None, 0)? {
-        return Err(reader.place().error("expected nothing after the list of events"));
+        return Err(reader.position().error("expected nothing after the list of events"));
     }
     // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test data has one.
     let has_only_faults = events.is_empty() && !left_out.is_empty();
@@ -78,7 +78,7 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
             }
             _ => Value::Nil,
         };
-        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, place: position });
+        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, position });
     }
     pair_events(events, left_out)
 }
@@ -116,7 +116,7 @@ fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
     let time = if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
-    Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, place: position }))
+    Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, position }))
 }
 
 /// Assigns a separate client to each operation without a `:process`. Elle's examples name no clients, because cycle detection needs none.
@@ -126,7 +126,7 @@ fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
     for event in events.iter_mut().filter(|event| event.process == Value::Nil) {
         if is_open && event.kind == Kind::Invoke {
             return Err(event
-                .place
+                .position
                 .error("this call overlaps another, and neither has a :process: expected their clients"));
         }
         count += usize::from(!is_open);
@@ -141,7 +141,7 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
     let mut builder = HistoryBuilder::default();
     for (number, event) in events.into_iter().enumerate() {
-        let position = event.place;
+        let position = event.position;
         let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
         // An operation that was never called and did not succeed carries no information.
         let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
@@ -155,8 +155,8 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
 }
 
 fn add(events: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), String> {
-    let Event { process, kind, verb: (verb, name), key, value, place: position, .. } = event;
-    let call = |argument| Call { verb: (verb, name), key, argument, place: position };
+    let Event { process, kind, verb: (verb, name), key, value, position, .. } = event;
+    let call = |argument| Call { verb: (verb, name), key, argument, position };
     if kind == Kind::Invoke {
         return events.call(&process, call(value), time);
     }

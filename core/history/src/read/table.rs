@@ -37,7 +37,8 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = without_remarks(rows, &columns);
     let mut rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
     times::normalise(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
-    let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, digits)| digits.trim_end_matches('0').len());
+    let fraction =
+        |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, digits)| digits.trim_end_matches('0').len());
     let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
     let is_counter_row = |row: &Row| match row.verb {
@@ -50,9 +51,9 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
     operations.sort_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
-    check_clients(&operations, &clients.all)?;
+    check_clients(&operations, &clients.names)?;
     let decimals = style.decimals as u32;
-    Ok(History { model: Model::Register, initial: Value::Nil, clients: clients.all, operations, decimals })
+    Ok(History { model: Model::Register, initial: Value::Nil, clients: clients.names, operations, decimals })
 }
 
 /// The column layout of a table.
@@ -79,20 +80,22 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
         first.iter().position(|cell| name(cell).is_some_and(is_match))
     };
     let indices = COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
-    let message = match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED].into_iter().find(|&column| indices[column].is_none()) {
-        None => return Ok((Columns { indices, width: first.len() }, rest)),
-        Some(_) if indices.iter().all(Option::is_none) => {
-            format!("this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}")
-        }
-        Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
-    };
-    Err(first[0].place.error(message))
+    let message =
+        match [CLIENT, OPERATION, VALUE, CALLED, ANSWERED].into_iter().find(|&column| indices[column].is_none()) {
+            None => return Ok((Columns { indices, width: first.len() }, rest)),
+            Some(_) if indices.iter().all(Option::is_none) => {
+                format!("this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}")
+            }
+            Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
+        };
+    Err(first[0].position.error(message))
 }
 
 /// Drops a leading row of units and a trailing row of totals, which have no operation.
 fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns { indices, .. }: &Columns) -> &'r [Vec<Cell>] {
-    let is_empty =
-        |row: &[Cell], column: usize| indices[column].and_then(|index| row.get(index)).is_none_or(|cell| cell.text.is_empty());
+    let is_empty = |row: &[Cell], column: usize| {
+        indices[column].and_then(|index| row.get(index)).is_none_or(|cell| cell.text.is_empty())
+    };
     let has_digits = |cell: &Cell| cell.text.contains(|ch: char| ch.is_ascii_digit());
     if let [first, rest @ ..] = rows
         && is_empty(first, OPERATION)
@@ -130,16 +133,16 @@ struct Row {
 impl Row {
     fn new(cells: &[Cell], Columns { indices, width }: &Columns) -> Result<Self, Error> {
         if let Some(extra) = cells.iter().skip(*width).find(|cell| !cell.text.is_empty()) {
-            return Err(extra.place.error(format!("this row has {} cells: expected {width}", cells.len())));
+            return Err(extra.position.error(format!("this row has {} cells: expected {width}", cells.len())));
         }
-        let missing = Cell { text: String::new(), place: cells[cells.len() - 1].place };
+        let missing = Cell { text: String::new(), position: cells[cells.len() - 1].position };
         let [client, operation, key, value, called, answered, result] =
             indices.map(|index| index.and_then(|index| cells.get(index)).unwrap_or(&missing).clone());
         if client.text.is_empty() {
-            return Err(client.place.error("this row has no client: expected a name or a number"));
+            return Err(client.position.error("this row has no client: expected a name or a number"));
         }
         let plain: String = operation.text.trim_end_matches('.').chars().map(times::to_half_width).collect();
-        let verb = verbs::verb(&plain).map_err(|message| operation.place.error(message))?;
+        let verb = verbs::verb(&plain).map_err(|message| operation.position.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 
@@ -150,7 +153,7 @@ impl Row {
         let is_unanswered = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
         let answered = if is_unanswered { None } else { Some(time(&self.answered, style.decimals)?) };
         if answered.is_some_and(|answered| answered < called) {
-            return Err(self.answered.place.error("this answer comes before its call: expected a later time"));
+            return Err(self.answered.position.error("this answer comes before its call: expected a later time"));
         }
         let (outcome, answered) = match (&*self.result.text.to_lowercase(), answered) {
             ("fail" | "failed", _) => (Outcome::Failed, answered.or(Some(called))),
@@ -166,13 +169,13 @@ impl Row {
             ("" | "ok" | "true", _) => (Outcome::Ok(Value::Nil), answered),
             (other, _) => {
                 let message = format!("expected ok, fail, unknown, true or false, not {}", Value::from(other));
-                return Err(self.result.place.error(message));
+                return Err(self.result.position.error(message));
             }
         };
-        let action = verb.action(value).map_err(|message| self.value.place.error(message))?;
+        let action = verb.action(value).map_err(|message| self.value.position.error(message))?;
         let client = clients.intern(&scalar(&self.client.text));
         let key = scalar(&self.key.text);
-        Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.place })
+        Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.position })
     }
 
     fn value(&self, style: &Style) -> Result<Value, Error> {
@@ -183,7 +186,7 @@ impl Row {
             value => value,
         };
         if text.starts_with('[') && !style.has_appends {
-            return edn::parse_single(text, self.value.place);
+            return edn::parse_single(text, self.value.position);
         }
         let spaced = text.replace("->", " ");
         let items = spaced.split([' ', ',', ';', '→', '[', ']']).filter(|item| !item.is_empty()).map(single);
@@ -211,7 +214,7 @@ fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
         let found =
             if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };
-        cell.place
+        cell.position
             .error(format!("expected a time as a plain number of at most 18 digits, not {found}{OTHER_FORMATS_HINT}"))
     })
 }

@@ -20,7 +20,7 @@ pub(crate) enum Verb {
     Transaction,
 }
 
-/*>>VERB_NAMES*/ const WORDS: &[(Verb, &[&str])] = &[
+const VERB_NAMES: &[(Verb, &[&str])] = &[
     (Verb::Read, &["read", "get", "r"]),
     (Verb::Write, &["write", "put", "set", "w"]),
     (Verb::Delete, &["delete"]),
@@ -38,7 +38,7 @@ pub(crate) enum Verb {
 
 /// Looks up an operation name case-insensitively. Returns its verb and its spelling in `VERB_NAMES`.
 pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
-    let mut all = WORDS.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
+    let mut all = VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
     all.find(|(_, name)| name.eq_ignore_ascii_case(word)).ok_or_else(|| {
         let expected = "read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, add, remove, \
                      contains, len, acquire, release or txn";
@@ -75,7 +75,8 @@ impl Verb {
 }
 
 pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
-    let error = |found: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}");
+    let error =
+        |found: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}");
     let Value::List(entries) = transaction else { return Err(error(transaction)) };
     let access = |access: &Value| {
         let [Value::Text(word), key, value] = access.items() else { return Err(error(access)) };

@@ -196,7 +196,10 @@ impl Etcd {
     }
 
     fn run(&mut self, requests: Vec<Request>) -> Result<Answer, Refusal> {
-        if requests.iter().any(|request| matches!(request, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease))) {
+        if requests
+            .iter()
+            .any(|request| matches!(request, Request::Put(_, _, Some(lease)) if !self.leases.contains_key(lease)))
+        {
             return Err(Refusal::LeaseNotFound);
         }
         let mut answer = Answer { succeeded: true, ..Answer::default() };

@@ -24,7 +24,7 @@ struct Read<'a, 'h> {
     key: &'a KeyVersions<'h>,
     seen: &'h [Value],
     /// Whether `seen` is a prefix of the list's known committed order, so that only its last item needs checking.
-    /*>>is_valid_prefix*/ is_sound: bool,
+    is_valid_prefix: bool,
     /// The values that the reading transaction writes to the key.
     own_writes: &'a [&'h Value],
     /// Number of `own_writes` that come before this read.
@@ -41,7 +41,9 @@ impl Dependencies {
         }
         // For each version whose successor is unknown: the first transaction that read it and wrote its key.
         let mut updaters = BTreeMap::new();
-        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
+        for (reader, operation) in
+            history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+        {
             let mut first_reads = BTreeMap::new();
             let mut own_writes: BTreeMap<&Value, (Vec<&Value>, usize)> = BTreeMap::new();
             for access in operation.accesses() {
@@ -59,9 +61,16 @@ impl Dependencies {
                 };
                 let is_initial = value == history.initial_of(name) && !key.writes.contains_key(value);
                 let seen = if is_initial { &[] } else { key.values_read(value) };
-                let read =
-                    Read { reader, name, key, seen, is_sound: key.is_sound(seen), own_writes, written_count: *written };
-                work.spend(own_writes.len() + if read.is_sound { 0 } else { 8 * seen.len() })?;
+                let read = Read {
+                    reader,
+                    name,
+                    key,
+                    seen,
+                    is_valid_prefix: key.is_valid_prefix(seen),
+                    own_writes,
+                    written_count: *written,
+                };
+                work.spend(own_writes.len() + if read.is_valid_prefix { 0 } else { 8 * seen.len() })?;
                 self.check_shape(&read);
                 if self.is_committed_read(&read, versions) {
                     self.add_edges(&read, work)?;
@@ -83,12 +92,12 @@ impl Dependencies {
         let Read { reader, name, key, seen, .. } = *read;
         let (before, after) = read.own_writes.split_at(read.written_count);
         let expected_suffix = if key.is_list { before } else { &before[before.len().saturating_sub(1)..] };
-        let sees_own_writes =
-            seen.len() >= expected_suffix.len() && seen.iter().rev().zip(expected_suffix.iter().rev()).all(|(a, b)| a == *b);
+        let sees_own_writes = seen.len() >= expected_suffix.len()
+            && seen.iter().rev().zip(expected_suffix.iter().rev()).all(|(a, b)| a == *b);
         if !sees_own_writes || seen.last().is_some_and(|last| after.contains(&last)) {
             self.add_anomaly(Anomaly::Internal, vec![edge(reader, Wr, reader, name)]);
         }
-        if read.is_sound {
+        if read.is_valid_prefix {
             return;
         }
         if let Some((other, _)) = key.longest_read.filter(|(_, longest)| !longest.starts_with(seen)) {
@@ -102,7 +111,7 @@ impl Dependencies {
     /// Returns whether `read` returned a committed version, and records any aborted or intermediate read. Only reads of committed versions create edges.
     fn is_committed_read(&mut self, read: &Read, versions: &Versions) -> bool {
         let mut is_version = true;
-        let verified_len = if read.is_sound { read.seen.len().saturating_sub(1) } else { 0 };
+        let verified_len = if read.is_valid_prefix { read.seen.len().saturating_sub(1) } else { 0 };
         for (index, value) in read.seen.iter().enumerate().skip(verified_len) {
             let Some(write) = read.key.writes.get(value) else {
                 self.thin_air.get_or_insert(Finding::ThinAir { read: read.reader });
@@ -148,7 +157,10 @@ impl Dependencies {
             _ => None,
         };
         if let Some(other_writer) = other_writer.filter(|&other_writer| other_writer != reader) {
-            self.add_anomaly(Anomaly::LostUpdate, vec![edge(reader, Rw, other_writer, name), edge(other_writer, Ww, reader, name)]);
+            self.add_anomaly(
+                Anomaly::LostUpdate,
+                vec![edge(reader, Rw, other_writer, name), edge(other_writer, Ww, reader, name)],
+            );
         }
     }
 

@@ -44,7 +44,9 @@ fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
         Ok(())
     });
     let mut findings = dependencies.findings(|_| true);
-    if let Some(cycle_finding) = cycle_finding.filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty()) {
+    if let Some(cycle_finding) =
+        cycle_finding.filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty())
+    {
         findings.insert(0, cycle_finding);
     }
     verdict(findings, searched, versions.is_order_partial)
@@ -75,8 +77,9 @@ fn cycle(history: &History, committed: &[bool], edges: &[Edge], work: &mut Work)
     });
     let any_cycle = close_cycle(&full_graph, edges, &candidates[..1], work)?;
     let flow_components = flow_graph.components();
-    let circular =
-        candidates.iter().find(|&&i| edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]);
+    let circular = candidates
+        .iter()
+        .find(|&&i| edges[i].dependency != Rw && flow_components[edges[i].from] == flow_components[edges[i].to]);
     let candidates = circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
     let simplest_cycle = close_cycle(&flow_graph, edges, &candidates, &mut Work(work.0 / 2)).ok().flatten();
     Ok(simplest_cycle.or(any_cycle).map(|edge_indices| {

@@ -21,7 +21,7 @@ pub(super) struct KeyVersions<'h> {
     /// The longest read of a list, with the index of the reader.
     pub(super) longest_read: Option<(usize, &'h [Value])>,
     /// Number of leading items of `longest_read` that are committed and distinct. Most reads are a prefix of these, so their items need no individual checks.
-    /*>>valid_prefix_len*/ sound_len: usize,
+    valid_prefix_len: usize,
     /// The versions known to follow each version. The key `None` is the initial version.
     pub(super) successors: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
 }
@@ -103,7 +103,9 @@ impl<'h> Versions<'h> {
     }
 
     fn note_reads(&mut self, history: &'h History) {
-        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
+        for (reader, operation) in
+            history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+        {
             for access in operation.accesses() {
                 let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
                 let seen = key.values_read(value);
@@ -132,8 +134,8 @@ impl<'h> KeyVersions<'h> {
     }
 
     /// Returns whether a list read contains only committed items, in version order and without duplicates.
-    /*>>is_valid_prefix*/ pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
-        self.longest_read.is_some_and(|(_, longest)| longest[..self.sound_len].starts_with(seen))
+    pub(super) fn is_valid_prefix(&self, seen: &[Value]) -> bool {
+        self.longest_read.is_some_and(|(_, longest)| longest[..self.valid_prefix_len].starts_with(seen))
     }
 
     /// Links the committed `values` as consecutive versions, and returns the last one.
@@ -162,7 +164,7 @@ impl<'h> KeyVersions<'h> {
         let last = self.chain(longest, committed);
         let is_ranked =
             |(index, item): &(usize, &Value)| self.writes.get(item).is_some_and(|source| source.rank == Some(*index));
-        self.sound_len = longest.iter().enumerate().take_while(is_ranked).count();
+        self.valid_prefix_len = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
         self.successors.insert(last, unread);
     }
@@ -184,7 +186,9 @@ type ReadBeforeWrite<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
 
 fn reads_before_writes(history: &History) -> ReadBeforeWrite<'_> {
     let mut prior_reads = BTreeMap::new();
-    for (index, operation) in history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some()) {
+    for (index, operation) in
+        history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some())
+    {
         let mut written = BTreeSet::new();
         for access in operation.accesses() {
             match access {

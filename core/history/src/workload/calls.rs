@@ -74,7 +74,9 @@ impl<'h> Call<'h> {
         let failure = match &self.end.error {
             None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
             Some(error @ Failure::Error(code, _)) => format!("answered with error {code} ({})", error.name()),
-            Some(Failure::Malformed(reason)) => format!("gave a malformed answer ({})", printable(reason, 2 * SHOWN_MAX)),
+            Some(Failure::Malformed(reason)) => {
+                format!("gave a malformed answer ({})", printable(reason, 2 * SHOWN_MAX))
+            }
         };
         format!("{} {failure}", self.node())
     }

@@ -45,13 +45,15 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
 }
 
 fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckResult) {
-    let is_acceptable = |value| ranges.get(ranges.partition_point(|range| range.1 < value)).is_some_and(|range| range.0 <= value);
+    let is_acceptable =
+        |value| ranges.get(ranges.partition_point(|range| range.1 < value)).is_some_and(|range| range.0 <= value);
     let finding = |(call, value): &(&Call, i128)| {
         let sentence =
             format!("the final read of {} is {value}, but the adds sum to {}", call.node(), format_ranges(ranges));
         Finding::new("wrong-sum", sentence, [call.end_index])
     };
-    let errors: Vec<_> = finals.iter().filter(|(_, value)| !is_acceptable(*value)).take(EXAMPLES_MAX).map(finding).collect();
+    let errors: Vec<_> =
+        finals.iter().filter(|(_, value)| !is_acceptable(*value)).take(EXAMPLES_MAX).map(finding).collect();
     result.fields.extend([
         ("errors", Edn::list(errors.iter().map(Finding::example))),
         ("acceptable", Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number))))),
@@ -61,7 +63,8 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckRes
 
 /// Returns all sums of the acknowledged adds plus a subset of the indeterminate ones. Small deltas are added first, because they close gaps and keep the number of ranges low.
 fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
-    let (acknowledged, mut indeterminate): (Vec<_>, Vec<_>) = adds.iter().partition(|(call, _)| call.answer().is_some());
+    let (acknowledged, mut indeterminate): (Vec<_>, Vec<_>) =
+        adds.iter().partition(|(call, _)| call.answer().is_some());
     let sum = acknowledged.iter().map(|(_, delta): &(_, i128)| delta).sum();
     let mut ranges: Ranges = vec![(sum, sum)];
     indeterminate.sort_by_key(|(_, delta)| delta.abs());

@@ -104,7 +104,7 @@ impl Report {
     }
 
     /// Combines the results of the checkers. The first must be the workload's.
-    /*>>from_parts*/ pub(super) fn of(parts: [(&'static str, CheckResult); 3]) -> Self {
+    pub(super) fn from_parts(parts: [(&'static str, CheckResult); 3]) -> Self {
         let summary = parts[0].1.summary.clone();
         let stable_latencies = parts[0].1.stable_latencies;
         let mut findings: Vec<_> = parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
@@ -137,10 +137,11 @@ impl Finding {
 }
 
 impl Latencies {
-    /*>>from_samples*/ pub(super) fn of(mut samples: Vec<u64>) -> Option<Self> {
+    pub(super) fn from_samples(mut samples: Vec<u64>) -> Option<Self> {
         samples.sort_unstable();
         let last = samples.len().checked_sub(1)?;
-        let [min, median, p95, p99, max] = [0, 50, 95, 99, 100].map(|percent| samples[last.min(samples.len() * percent / 100)]);
+        let [min, median, p95, p99, max] =
+            [0, 50, 95, 99, 100].map(|percent| samples[last.min(samples.len() * percent / 100)]);
         Some(Self { min, median, p95, p99, max })
     }
 

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 struct Element<'c> {
     add: &'c Call<'c>,
     /// The earliest-completed call that proves that the value exists.
-    /*>>confirmed_by*/ known: Option<&'c Call<'c>>,
+    confirmed_by: Option<&'c Call<'c>>,
     /// The last-invoked read that contains the value.
     present: Option<&'c Call<'c>>,
     /// The last-invoked read that lacks the value.
@@ -40,14 +40,19 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     let stable = with_outcome(AddOutcome::Stable);
     let lost = with_outcome(AddOutcome::Lost);
     let never_read = with_outcome(AddOutcome::NeverRead);
-    result.findings.extend(lost.first().and_then(|element| element.missing_finding("lost", element.absent?, lost.len())));
+    result
+        .findings
+        .extend(lost.first().and_then(|element| element.missing_finding("lost", element.absent?, lost.len())));
     if stable.is_empty() && lost.is_empty() {
         let sentence = format!("no value was read, of {} that were added", elements.len());
         result.findings.push(Finding::new("none-stable", sentence, []).undecided());
     }
-    let missing: Vec<_> = elements.iter().filter(|element| element.known.is_some() && element.finally_absent.is_some()).collect();
-    let first = missing.first().and_then(|element| element.missing_finding("missing", element.finally_absent?, missing.len()));
-    result.findings
+    let missing: Vec<_> =
+        elements.iter().filter(|element| element.confirmed_by.is_some() && element.finally_absent.is_some()).collect();
+    let first =
+        missing.first().and_then(|element| element.missing_finding("missing", element.finally_absent?, missing.len()));
+    result
+        .findings
         .extend(first.map(|finding| finding.with_rules(Rules::Strict)).into_iter().chain(check_final_reads(calls)));
 
     let mut stale: Vec<_> = stable.iter().copied().filter(|element| element.latency(element.absent) > 0).collect();
@@ -62,14 +67,16 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     }
     stale.sort_by_key(|element| std::cmp::Reverse(element.latency(element.absent)));
     let duplicated = elements.iter().filter(|element| element.copies > 1);
-    let duplicated: Vec<_> = duplicated.map(|element| (element.value().clone().into(), element.copies.into())).collect();
+    let duplicated: Vec<_> =
+        duplicated.map(|element| (element.value().clone().into(), element.copies.into())).collect();
     result.fields.extend([
         ("worst-stale", Edn::list(stale.iter().take(EXAMPLES_MAX).map(|element| element.staleness()))),
         ("duplicated-count", duplicated.len().into()),
         ("duplicated", Edn::Map(duplicated)),
     ]);
-    result.stable_latencies = Latencies::of(stable.iter().map(|element| element.latency(element.absent)).collect());
-    let lost_latencies = Latencies::of(lost.iter().map(|element| element.latency(element.present)).collect());
+    result.stable_latencies =
+        Latencies::from_samples(stable.iter().map(|element| element.latency(element.absent)).collect());
+    let lost_latencies = Latencies::from_samples(lost.iter().map(|element| element.latency(element.present)).collect());
     for (name, latencies) in [("stable-latencies", result.stable_latencies), ("lost-latencies", lost_latencies)] {
         result.fields.extend(latencies.map(|latencies| (name, latencies.into_map())));
     }
@@ -84,7 +91,14 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
     for add in calls.iter().filter(|call| call.invoke.f != "read") {
         index_by_value.entry(canonical_value(&add.invoke.value)).or_insert_with(|| {
             let confirmation = add.answer().map(|_| add);
-            elements.push(Element { add, known: confirmation, present: None, absent: None, finally_absent: None, copies: 0 });
+            elements.push(Element {
+                add,
+                confirmed_by: confirmation,
+                present: None,
+                absent: None,
+                finally_absent: None,
+                copies: 0,
+            });
             elements.len() - 1
         });
     }
@@ -127,13 +141,15 @@ fn strict_finding(name: &str, read: &Call, value: &Json, fault: &str) -> Finding
 impl<'c> Element<'c> {
     fn on_present(&mut self, read: &'c Call<'c>, copies: usize, result: &mut CheckResult) {
         self.present.get_or_insert(read);
-        self.known = self.known.filter(|confirmation| confirmation.end_index < read.end_index).or(Some(read));
+        self.confirmed_by =
+            self.confirmed_by.filter(|confirmation| confirmation.end_index < read.end_index).or(Some(read));
         self.copies = self.copies.max(copies);
         if copies > 1 {
             result.add_finding("duplicated", || strict_finding("duplicated", read, self.value(), " more than once"));
         }
         if self.add.outcome() == Kind::Fail {
-            result.add_finding("unexpected", || strict_finding("unexpected", read, self.value(), ", which was refused"));
+            result
+                .add_finding("unexpected", || strict_finding("unexpected", read, self.value(), ", which was refused"));
         }
     }
 
@@ -143,7 +159,7 @@ impl<'c> Element<'c> {
 
     fn outcome(&self) -> AddOutcome {
         let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoke_index));
-        match self.known {
+        match self.confirmed_by {
             _ if present > absent => AddOutcome::Stable,
             Some(confirmation) if absent > Some(confirmation.end_index) => AddOutcome::Lost,
             _ => AddOutcome::NeverRead,
@@ -152,13 +168,13 @@ impl<'c> Element<'c> {
 
     /// Returns the whole milliseconds from the value's confirmation to just after the invocation of `read`.
     fn latency(&self, read: Option<&Call>) -> u64 {
-        let Some((read, confirmation)) = read.zip(self.known) else { return 0 };
+        let Some((read, confirmation)) = read.zip(self.confirmed_by) else { return 0 };
         read.invoke.time.saturating_add(1).saturating_sub(confirmation.end.time) / 1_000_000
     }
 
     /// Returns the finding that `read` lacks this value, which is the first of `count` such values.
     fn missing_finding(&self, name: &str, read: &Call, count: usize) -> Option<Finding> {
-        let confirmation = self.known?;
+        let confirmation = self.confirmed_by?;
         let read_description =
             if read.invoke.is_final { "final read".to_owned() } else { format!("read at {}", read.time_text()) };
         let verb = if confirmation.invoke.f == "read" { "returned" } else { "acknowledged" };
@@ -167,17 +183,21 @@ impl<'c> Element<'c> {
         let value = format_json(self.value());
         let witness = confirmation.node();
         let time = confirmation.time_text();
-        let sentence = format!("{node} lacks {value} in its {read_description}, though {witness} {verb} it at {time}{others}");
+        let sentence =
+            format!("{node} lacks {value} in its {read_description}, though {witness} {verb} it at {time}{others}");
         let missing =
             Missing { node: read.invoke.node.clone(), value: self.value().clone(), invoked: self.add.invoke_index };
-        Some(Finding { missing: Some(missing), ..Finding::new(name, sentence, [confirmation.end_index, read.end_index]) })
+        Some(Finding {
+            missing: Some(missing),
+            ..Finding::new(name, sentence, [confirmation.end_index, read.end_index])
+        })
     }
 
     fn staleness(&self) -> Edn {
         Edn::map([
             ("element", self.value().clone().into()),
             ("stable-latency", self.latency(self.absent).into()),
-            ("known", self.known.map(|confirmation| confirmation.end_index).into()),
+            ("known", self.confirmed_by.map(|confirmation| confirmation.end_index).into()),
             ("last-absent", self.absent.map(|read| read.invoke_index).into()),
         ])
     }

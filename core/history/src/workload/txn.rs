@@ -30,14 +30,18 @@ struct Run<'c> {
 
 pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> CheckResult {
     let mut result = CheckResult::default();
-    let level_index = |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.words().0);
+    let level_index =
+        |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.name_and_adjective().0);
     let levels: Option<Vec<_>> = options.consistency_models.iter().map(level_index).collect();
     let judged = match levels.and_then(|levels| levels.into_iter().max()) {
-        Some(level) => Run::new(workload, calls, level, &mut result).judge(options, &mut result).map_err(|error| error.message),
+        Some(level) => {
+            Run::new(workload, calls, level, &mut result).judge(options, &mut result).map_err(|error| error.message)
+        }
         None => Err(format!("expected consistency models among {}", Options::CONSISTENCY_MODELS.join(", "))),
     };
     if let Err(reason) = judged {
-        result.findings
+        result
+            .findings
             .push(Finding::new("not-judged", format!("the transactions were not judged: {reason}"), []).undecided());
     }
     result
@@ -60,8 +64,9 @@ impl<'c> Run<'c> {
                 result.add_finding("malformed", || call.malformed_finding("a list of steps"));
                 continue;
             };
-            let is_answer =
-                |response: &Vec<Access>| response.len() == requested.len() && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b));
+            let is_answer = |response: &Vec<Access>| {
+                response.len() == requested.len() && requested.iter().zip(response).all(|(a, b)| is_response_to(a, b))
+            };
             let (steps, outcome) = match (call.outcome(), call.answer().and_then(accesses).filter(is_answer)) {
                 (_, Some(answered)) => (answered, Outcome::Ok(Value::Nil)),
                 (Kind::Fail, _) => (requested, Outcome::Failed),
@@ -122,12 +127,16 @@ impl<'c> Run<'c> {
         let mut ruled_out = Options::CONSISTENCY_MODELS.into_iter().skip(weakest).map(Edn::keyword);
         result.fields = vec![
             ("anomaly-types", Edn::list(anomalies.iter().map(|(name, _)| Edn::keyword(name)))),
-            ("anomalies", Edn::map(anomalies.iter().map(|(name, example)| (name.as_str(), Edn::list([example.clone()]))))),
+            (
+                "anomalies",
+                Edn::map(anomalies.iter().map(|(name, example)| (name.as_str(), Edn::list([example.clone()])))),
+            ),
             ("not", Edn::list(ruled_out.next())),
             ("also-not", Edn::list(ruled_out)),
         ];
         let order_note = if caveat.is_some() { ", though the reads do not show the order of all writes" } else { "" };
-        result.summary = format!("no anomaly was found that {} forbids{order_note}", Options::CONSISTENCY_MODELS[self.level]);
+        result.summary =
+            format!("no anomaly was found that {} forbids{order_note}", Options::CONSISTENCY_MODELS[self.level]);
         Ok(())
     }
 

@@ -40,10 +40,18 @@ fn each_model_names_its_violation() {
         ("sequential", STALE, "Sequentially consistent."),
         ("causal", STALE, "Causally consistent."),
         ("sequential", written_once, "the longest order ends before B's read x → 1 (line 4)."),
-        ("causal", written_once, "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value."),
+        (
+            "causal",
+            written_once,
+            "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value.",
+        ),
         ("read-your-writes", written_once, "Read-your-writes consistent."),
         ("monotonic-reads", written_once, "This assumes that the store orders writes as they were called."),
-        ("bounded-staleness", written_once, "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began."),
+        (
+            "bounded-staleness",
+            written_once,
+            "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began.",
+        ),
         ("linearizable", "A,read,x,7,0,1", "It needs x = 7, and no operation produces that."),
         (
             "fencing",

@@ -1,6 +1,6 @@
 //! Compares the linearizability and sequential consistency checkers with their definitions, evaluated by trying every order without caching.
 
-use crate::random::{Rng, Seen, history, operation};
+use crate::random::{Rng, VerdictCounts, history, operation};
 use std::collections::BTreeMap;
 use switchyard_history::order::{linearizable, sequential};
 use switchyard_history::verdict::Caveat;
@@ -8,16 +8,16 @@ use switchyard_history::{Access, Action, History, Holds, Model, Operation, Outco
 
 type Before = fn(&History, usize, usize) -> bool;
 
-/*>>precedes_in_client*/ fn by_client(history: &History, first: usize, second: usize) -> bool {
+fn precedes_in_client(history: &History, first: usize, second: usize) -> bool {
     let earlier = &history.operations[first];
     let later = &history.operations[second];
     first < second && earlier.client == later.client && earlier.answered.is_some()
 }
 
-/*>>precedes_in_real_time*/ fn in_time(history: &History, first: usize, second: usize) -> bool {
+fn precedes_in_real_time(history: &History, first: usize, second: usize) -> bool {
     let earlier = &history.operations[first];
     let later = &history.operations[second];
-    earlier.precedes(later) || (earlier.key == later.key && by_client(history, first, second))
+    earlier.precedes(later) || (earlier.key == later.key && precedes_in_client(history, first, second))
 }
 
 /// Returns whether some of the `remaining` operations, including all `required` ones, have a valid order that starts from `states`.
@@ -43,7 +43,8 @@ fn has_order(
 /// Returns whether a valid order contains all operations that completed by the time `until`.
 fn by_definition(history: &History, before: Before, until: i64) -> bool {
     let operations = &history.operations;
-    let required: Vec<_> = operations.iter().map(|operation| operation.answered.is_some_and(|answered| answered <= until)).collect();
+    let required: Vec<_> =
+        operations.iter().map(|operation| operation.answered.is_some_and(|answered| answered <= until)).collect();
     let all: Vec<_> = (0..operations.len()).filter(|&index| operations[index].outcome != Outcome::Failed).collect();
     has_order(history, before, &required, &all, &BTreeMap::new())
 }
@@ -142,16 +143,18 @@ fn to_lists(operation: &mut Operation) {
 fn the_search_agrees_with_trying_every_order() {
     for (name, model) in Model::ALL {
         let mut rng = Rng(19);
-        let mut counts = [Seen::default(), Seen::default()];
+        let mut counts = [VerdictCounts::default(), VerdictCounts::default()];
         for _ in 0..if matches!(model, Model::Register | Model::KeyValue) { 2_000 } else { 400 } {
             let history = random(&mut rng, model);
             let verdicts = [linearizable(&history, Work::DEFAULT), sequential(&history, Work::DEFAULT)];
-            for ((verdict, before), counts) in verdicts.into_iter().zip([in_time as Before, by_client]).zip(&mut counts) {
+            for ((verdict, before), counts) in
+                verdicts.into_iter().zip([precedes_in_real_time as Before, precedes_in_client]).zip(&mut counts)
+            {
                 let verdict = verdict.unwrap();
                 let holds = by_definition(&history, before, i64::MAX);
                 assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{history:?}");
                 assert_is_an_order(&history, before, &verdict);
-                counts.note(holds);
+                counts.record(holds);
             }
         }
         assert!(counts.iter().all(|counts| counts.has_both(20)), "{name}: {counts:?}");
@@ -165,10 +168,15 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
     let mut early_violations = 0;
     for round in 0..6_000 {
         let history = random(&mut rng, [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4]);
-        let [limited, full] = [Work(rng.below(400) as u64), Work::DEFAULT].map(|work| linearizable(&history, work).unwrap());
+        let [limited, full] =
+            [Work(rng.below(400) as u64), Work::DEFAULT].map(|work| linearizable(&history, work).unwrap());
         assert!(limited.holds == full.holds || limited.holds == Holds::Unknown, "{history:?}");
         if let Some(mismatch) = &limited.misfit {
-            assert!(!by_definition(&history, in_time, history.operations[mismatch.operation].answered.unwrap()));
+            assert!(!by_definition(
+                &history,
+                precedes_in_real_time,
+                history.operations[mismatch.operation].answered.unwrap()
+            ));
         }
         unknown += usize::from(limited.holds == Holds::Unknown);
         early_violations += usize::from(limited.holds == Holds::No && limited.caveat.is_some());
@@ -207,8 +215,8 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
         let history = random(&mut rng, Model::Register);
         if let Some(mismatch) = linearizable(&history, Work::DEFAULT).unwrap().misfit {
             let answered = history.operations[mismatch.operation].answered.unwrap();
-            assert!(by_definition(&history, in_time, answered - 1), "{history:?}");
-            assert!(!by_definition(&history, in_time, answered), "{history:?}");
+            assert!(by_definition(&history, precedes_in_real_time, answered - 1), "{history:?}");
+            assert!(!by_definition(&history, precedes_in_real_time, answered), "{history:?}");
             mismatches += 1;
         }
     }

@@ -44,7 +44,7 @@ pub fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
 }
 
 /// Makes a relation transitive.
-/*>>transitive_closure*/ pub fn close(before: &mut [Vec<bool>]) {
+pub fn transitive_closure(before: &mut [Vec<bool>]) {
     let nodes = 0..before.len();
     for via in nodes.clone() {
         for (from, to) in nodes.clone().flat_map(|from| nodes.clone().map(move |to| (from, to))) {
@@ -55,11 +55,18 @@ pub fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
 
 /// Counts of verdicts, so that a test can assert that both outcomes occurred.
 #[derive(Default, Debug)]
-/*>>VerdictCounts*/ pub struct Seen { violated: usize, satisfied: usize }
+pub struct VerdictCounts {
+    violated: usize,
+    satisfied: usize,
+}
 
-impl Seen {
-    /*>>record*/ pub fn note(&mut self, holds: bool) {
-        if holds { self.satisfied += 1; } else { self.violated += 1; }
+impl VerdictCounts {
+    pub fn record(&mut self, holds: bool) {
+        if holds {
+            self.satisfied += 1;
+        } else {
+            self.violated += 1;
+        }
     }
 
     pub fn has_both(&self, min: usize) -> bool {

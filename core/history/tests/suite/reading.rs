@@ -4,7 +4,7 @@ use crate::random::Rng;
 use switchyard_history::{Consistency, Holds, Model, Question, Value, describe, judge, read, read_all};
 
 /// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed write of 3, and a read of 2.
-/*>>FORMATS*/ const SPELLINGS: [&str; 8] = [
+const FORMATS: [&str; 8] = [
     "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\nINFO  jepsen.core - Worker 1 starts
 INFO  jepsen.util - 1   :invoke :cas    [1 2]\nINFO  jepsen.util - 1   :info :cas  :timed-out
 INFO  jepsen.util - :nemesis\t:info\t:start\tnil\n2026-01-05 10:00:01,5{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:invoke\t:write\t3
@@ -29,9 +29,13 @@ B;CAS;x;\"1;2\";2;2,25;timeout;;\r\nC;write;x;3;3;4;failed;;\r\nA;read;x;2;5;6;o
 
 #[test]
 fn every_format_gives_the_same_operations() {
-    for text in SPELLINGS {
+    for text in FORMATS {
         let history = read(text).unwrap_or_else(|error| panic!("{error}: {text}"));
-        let shown: Vec<_> = history.operations.iter().map(|operation| format!("{:?} {:?}", operation.action, operation.outcome)).collect();
+        let shown: Vec<_> = history
+            .operations
+            .iter()
+            .map(|operation| format!("{:?} {:?}", operation.action, operation.outcome))
+            .collect();
         let expected =
             ["Write(Int(1)) Ok(Nil)", "Cas(Int(1), Int(2)) Unknown", "Write(Int(3)) Failed", "Read Ok(Int(2))"];
         assert_eq!(shown, expected, "{text}");
@@ -132,7 +136,7 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
     let mut judged = 0;
     let chars: Vec<_> = "\u{1b}\u{9b}\u{0}é\"\\#[]{}(:,;\n\t -.091".chars().collect();
     for round in 0..4_000 {
-        let mut text: Vec<_> = SPELLINGS[round % SPELLINGS.len()].chars().collect();
+        let mut text: Vec<_> = FORMATS[round % FORMATS.len()].chars().collect();
         for _ in 0..=rng.below(3) {
             let index = rng.below(text.len());
             text.splice(index..index + rng.below(2), [chars[rng.below(chars.len())]]);

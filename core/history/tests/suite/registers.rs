@@ -66,7 +66,13 @@ fn assert_explains(history: &History, verdict: &Verdict) {
         assert!(history.model.apply(&mut state, operation));
         assert!(!std::mem::replace(&mut is_placed[point.operation], true));
     }
-    assert!(history.operations.iter().zip(is_placed).all(|(operation, is_placed)| is_placed || operation.answered.is_none()));
+    assert!(
+        history
+            .operations
+            .iter()
+            .zip(is_placed)
+            .all(|(operation, is_placed)| is_placed || operation.answered.is_none())
+    );
 }
 
 #[test]

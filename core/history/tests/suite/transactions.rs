@@ -1,6 +1,6 @@
 //! Compares the isolation checker with brute force: executing the transactions in every order, each on every snapshot that the level allows.
 
-use crate::random::{Rng, Seen, close, history, operation, permutations};
+use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
 use switchyard_history::{
@@ -18,9 +18,15 @@ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
         for (key, writers) in versions.iter().enumerate() {
             let name = Value::Int(key as i64);
             let write_position = writers.iter().position(|writer| *writer == transaction);
-            let length = if transaction == COUNT { writers.len() } else { rng.below(write_position.unwrap_or(writers.len()) + 1) };
+            let length = if transaction == COUNT {
+                writers.len()
+            } else {
+                rng.below(write_position.unwrap_or(writers.len()) + 1)
+            };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
-            accesses.extend((transaction == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))));
+            accesses.extend(
+                (transaction == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))),
+            );
             accesses.extend(write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))));
         }
         operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
@@ -28,10 +34,14 @@ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     (history(Model::Transactions, (0..=COUNT).map(generate).collect()), versions)
 }
 
-/*>>is_valid_execution*/ fn runs(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
+fn is_valid_execution(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
     let list = |key: &Value, committed: &[usize]| {
         let writers = &versions[usize::from(*key == Value::Int(1))];
-        committed.iter().filter(|transaction| writers.contains(transaction)).map(|transaction| Value::Int(*transaction as i64)).collect::<Vec<_>>()
+        committed
+            .iter()
+            .filter(|transaction| writers.contains(transaction))
+            .map(|transaction| Value::Int(*transaction as i64))
+            .collect::<Vec<_>>()
     };
     let commits = |position: usize| {
         let accesses = history.operations[order[position]].accesses();
@@ -46,13 +56,14 @@ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
             Isolation::ReadCommitted => accesses.iter().all(|access| (0..=position).any(|start| fits(access, start))),
         }
     };
-    versions.iter().all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers)) && (0..COUNT).all(commits)
+    versions.iter().all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers))
+        && (0..COUNT).all(commits)
 }
 
 #[test]
 fn cycles_agree_with_running_the_transactions() {
     let mut rng = Rng(5);
-    let mut counts = <[Seen; 3]>::default();
+    let mut counts = <[VerdictCounts; 3]>::default();
     let orders = permutations(&[0, 1, 2, 3]);
     let mut kinds = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
@@ -60,14 +71,14 @@ fn cycles_agree_with_running_the_transactions() {
         let levels = [Isolation::ReadCommitted, Isolation::Snapshot, Isolation::Serializable];
         for (level, counts) in levels.into_iter().zip(&mut counts) {
             let verdict = transactions::check(&history, None, level, Work::DEFAULT).unwrap();
-            let holds = orders.iter().any(|order| runs(&history, &versions, order, level));
+            let holds = orders.iter().any(|order| is_valid_execution(&history, &versions, order, level));
             assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{level:?} {history:?}");
-            counts.note(holds);
+            counts.record(holds);
             for finding in verdict.findings {
                 let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
                 let mut before = vec![vec![false; COUNT + 1]; COUNT + 1];
                 edges.iter().for_each(|edge| before[edge.from][edge.to] = true);
-                close(&mut before);
+                transitive_closure(&mut before);
                 assert!(edges.iter().all(|edge| before[edge.to][edge.from]), "no cycle: {edges:?}");
                 kinds.insert(anomaly);
             }
@@ -102,7 +113,7 @@ fn list_reads_reveal_anomalies_without_cycles() {
 #[test]
 fn cycles_with_real_time_agree_with_the_search() {
     let mut rng = Rng(7);
-    let mut counts = Seen::default();
+    let mut counts = VerdictCounts::default();
     let mut names = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
         let (mut history, _) = random(&mut rng);
@@ -112,7 +123,7 @@ fn cycles_with_real_time_agree_with_the_search() {
         }
         let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
         assert_eq!(verdict.holds, order::linearizable(&history, Work::DEFAULT).unwrap().holds, "{history:?}");
-        counts.note(verdict.holds == Holds::Yes);
+        counts.record(verdict.holds == Holds::Yes);
         let mut steps = verdict.findings.iter().flat_map(Finding::real_time);
         assert!(steps.all(|(earlier, later)| history.operations[earlier].precedes(&history.operations[later])));
         names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|name| name.ends_with("-realtime")));

@@ -1,6 +1,6 @@
 //! Compares the checkers for causal consistency, session guarantees, staleness and fencing with brute-force evaluations of their definitions.
 
-use crate::random::{Rng, Seen, close, history, operation, permutations};
+use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
 use switchyard_history::causal::{self, Causal};
 use switchyard_history::session::{self, Guarantee};
 use switchyard_history::{Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness};
@@ -35,7 +35,7 @@ fn is_write(operation: &Operation) -> bool {
 }
 
 /// Returns whether `read` returns, for each of its keys, the last of `writes`.
-/*>>returns_latest*/ fn shows(history: &History, read: usize, writes: &[usize]) -> bool {
+fn returns_latest(history: &History, read: usize, writes: &[usize]) -> bool {
     let writes_key = |write: usize, key| is_write(&history.operations[write]) && history.operations[write].key == key;
     let last = |key: &Value| writes.iter().copied().rfind(|&write| writes_key(write, key.clone()));
     reads(&history.operations[read]).into_iter().all(|(key, source)| last(key) == source)
@@ -48,12 +48,13 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
     let by_client = |a: usize, b: usize| a < b && operations[a].client == operations[b].client;
     let causes = |a, b: usize| by_client(a, b) || reads(&operations[b]).iter().any(|(_, source)| *source == Some(a));
     let mut before: Vec<Vec<_>> = indices.clone().map(|a| indices.clone().map(|b| causes(a, b)).collect()).collect();
-    close(&mut before);
-    let respects_causality = |order: &&Vec<usize>| indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]));
+    transitive_closure(&mut before);
+    let respects_causality =
+        |order: &&Vec<usize>| indices.clone().all(|a| order[a..].iter().all(|&b| !before[b][order[a]]));
     let orders: Vec<_> = orders.iter().filter(respects_causality).collect();
     let explains = |order: &[usize], read, seen_from: usize| {
         let earlier = order.iter().copied().take_while(|&other| other != read);
-        shows(history, read, &earlier.filter(|&other| before[other][seen_from]).collect::<Vec<_>>())
+        returns_latest(history, read, &earlier.filter(|&other| before[other][seen_from]).collect::<Vec<_>>())
     };
     let explains_session = |order: &[usize], last| {
         indices.clone().filter(|&read| read == last || by_client(read, last)).all(|read| explains(order, read, last))
@@ -68,7 +69,7 @@ fn causal_by_definition(history: &History, orders: &[Vec<usize>]) -> [bool; 3] {
 #[test]
 fn bad_patterns_agree_with_the_causal_definitions() {
     let mut rng = Rng(1);
-    let mut counts = Seen::default();
+    let mut counts = VerdictCounts::default();
     let orders = permutations(&[0, 1, 2, 3, 4, 5]);
     let mut not_convergent = 0;
     let mut not_memory = 0;
@@ -77,7 +78,7 @@ fn bad_patterns_agree_with_the_causal_definitions() {
         let holds = |variant| causal::check(&history, variant, Work::DEFAULT).unwrap().holds == Holds::Yes;
         let [weak, convergent, memory] = [Causal::Weak, Causal::Convergent, Causal::Memory].map(holds);
         assert_eq!([weak, convergent, memory], causal_by_definition(&history, &orders), "{history:?}");
-        counts.note(weak);
+        counts.record(weak);
         not_convergent += usize::from(weak && !convergent);
         not_memory += usize::from(weak && !memory);
     }
@@ -91,7 +92,8 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
     let operations = &history.operations;
     let forced = |index: usize, write_guarantee, read_guarantee| {
         let earlier = (0..index).filter(|&other| operations[other].client == operations[index].client);
-        let written = earlier.clone().filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
+        let written =
+            earlier.clone().filter(|&other| is_write(&operations[other]) && guarantees.contains(&write_guarantee));
         let observed = earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
         written.chain(observed.filter(|_| guarantees.contains(&read_guarantee))).collect::<Vec<_>>()
     };
@@ -101,7 +103,7 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
             let set: Vec<_> =
                 (0..order.len()).filter(|index| bits >> index & 1 == 1).map(|index| order[index]).collect();
             let required = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
-            shows(history, read, &set)
+            returns_latest(history, read, &set)
                 && set.iter().flat_map(|&write| implied_writes(write)).chain(required).all(|write| set.contains(&write))
         })
     };
@@ -112,13 +114,14 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
 #[test]
 fn session_checker_agrees_with_trying_every_write_set() {
     let mut rng = Rng(2);
-    let mut counts = <[Seen; 5]>::default();
+    let mut counts = <[VerdictCounts; 5]>::default();
     for _ in 0..1_500 {
         let mut history = random(&mut rng, 7, 3);
         let others = history.operations.clone();
         for read in history.operations.iter_mut().filter(|operation| !is_write(operation)) {
             if let Some(other) = others.iter().find(|other| !is_write(other) && other.key != read.key) {
-                let access = |operation: &Operation| Access::Read(operation.key.clone(), operation.answer().unwrap().clone());
+                let access =
+                    |operation: &Operation| Access::Read(operation.key.clone(), operation.answer().unwrap().clone());
                 read.action = Action::Transaction([access(read), access(other)][..1 + rng.below(2)].to_vec());
             }
         }
@@ -133,14 +136,14 @@ fn session_checker_agrees_with_trying_every_write_set() {
                 session_by_definition(&history, &order, guarantees),
                 "{guarantees:?} {order:?} {history:?}"
             );
-            counts.note(holds);
+            counts.record(holds);
         }
     }
     assert!(counts.iter().all(|counts| counts.has_both(100)), "{counts:?}");
 }
 
 /// Assigns non-decreasing call times, and response times that make different clients' operations overlap.
-/*>>assign_times*/ fn time(rng: &mut Rng, history: &mut History) {
+fn assign_times(rng: &mut Rng, history: &mut History) {
     let mut now = 0;
     let mut idle_at = vec![0; history.clients.len()];
     for operation in &mut history.operations {
@@ -154,10 +157,10 @@ fn session_checker_agrees_with_trying_every_write_set() {
 #[test]
 fn a_lag_counts_the_newer_writes_that_were_answered() {
     let mut rng = Rng(3);
-    let mut counts = Seen::default();
+    let mut counts = VerdictCounts::default();
     for _ in 0..500 {
         let mut history = random(&mut rng, 10, 3);
-        time(&mut rng, &mut history);
+        assign_times(&mut rng, &mut history);
         for lag in staleness::lags(&history, Work::DEFAULT).unwrap().unwrap() {
             let read = &history.operations[lag.read];
             let old = reads(read)[0].1.map(|source| &history.operations[source]);
@@ -170,7 +173,7 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
             let behind: Vec<_> = missed.map(|write| read.called - write.answered.unwrap()).collect();
             assert_eq!(lag.versions, behind.len());
             assert_eq!(lag.behind, behind.iter().copied().max().unwrap_or(0));
-            counts.note(behind.is_empty());
+            counts.record(behind.is_empty());
         }
     }
     assert!(counts.has_both(100), "{counts:?}");
@@ -179,7 +182,7 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
 #[test]
 fn fencing_agrees_with_looking_at_every_pair() {
     let mut rng = Rng(4);
-    let mut counts = Seen::default();
+    let mut counts = VerdictCounts::default();
     for _ in 0..1_000 {
         let mut held = [0; 3];
         let mut tokens = Vec::new();
@@ -196,7 +199,7 @@ fn fencing_agrees_with_looking_at_every_pair() {
             operation(client, Value::Nil, action, Value::Int(held[client]))
         };
         let mut history = history(Model::Lock, (0..7).map(generate).collect());
-        time(&mut rng, &mut history);
+        assign_times(&mut rng, &mut history);
         let is_violation = |a: usize, b: usize| {
             let first = &history.operations[a];
             let second = &history.operations[b];
@@ -205,7 +208,7 @@ fn fencing_agrees_with_looking_at_every_pair() {
         };
         let holds = !(0..7).any(|a| (0..7).any(|b| is_violation(a, b)));
         assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");
-        counts.note(holds);
+        counts.record(holds);
     }
     assert!(counts.has_both(100), "{counts:?}");
 }

@@ -59,7 +59,7 @@ fn report(workload: Workload, script: &'static str) -> Report {
 }
 
 /// Returns the names of the findings. Strict-only findings are in brackets, and undecided ones end with `?`.
-/*>>finding_names*/ fn names(report: &Report) -> String {
+fn finding_names(report: &Report) -> String {
     let names = report.findings.iter().map(|finding| {
         let name = finding.name.clone() + if finding.holds == Holds::Unknown { "?" } else { "" };
         if finding.rules == Rules::Strict { format!("[{name}]") } else { name }
@@ -68,9 +68,10 @@ fn report(workload: Workload, script: &'static str) -> Report {
 }
 
 #[track_caller]
-/*>>assert_findings*/ fn expect(workload: Workload, cases: &[(&'static str, &str)]) {
-    let found: Vec<_> = cases.iter().map(|&(script, _)| (script, names(&report(workload, script)))).collect();
-    let mismatches: Vec<_> = found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|pair| pair.0).collect();
+fn assert_findings(workload: Workload, cases: &[(&'static str, &str)]) {
+    let found: Vec<_> = cases.iter().map(|&(script, _)| (script, finding_names(&report(workload, script)))).collect();
+    let mismatches: Vec<_> =
+        found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|pair| pair.0).collect();
     assert!(mismatches.is_empty(), "{mismatches:#?}");
 }
 

@@ -32,8 +32,8 @@ pub(super) fn read_dependencies(
     reader.add_shared()?;
     if let Some(node) = field(&service.node, "depends_on") {
         let result = match node.value {
-            Value::Map(_) => reader.map(node),
-            _ => reader.list(node, |name| name),
+            Value::Map(_) => reader.read_map(node),
+            _ => reader.read_list(node, |name| name),
         };
         result.map_err(|error| error.within("depends_on"))?;
     }
@@ -63,7 +63,7 @@ impl Reader<'_, '_> {
         Err(ReadError::at(mark, message))
     }
 
-    /*>>read_list*/ fn list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
+    fn read_list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
         let listed = read_each(node, |item| Ok((item.mark, text(item)?)))?;
         let mut listed = listed.iter().enumerate();
         listed.try_for_each(|(index, (mark, entry))| {
@@ -71,7 +71,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    /*>>read_map*/ fn map(&mut self, node: &Node) -> Result<(), ReadError> {
+    fn read_map(&mut self, node: &Node) -> Result<(), ReadError> {
         for pair in entries(node)? {
             let within = |error: ReadError| error.within(&pair.key);
             let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
@@ -97,7 +97,8 @@ impl Reader<'_, '_> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
             // A link has the form `service` or `service:alias`.
-            self.list(links, |link| link.split(':').next().unwrap_or(link)).map_err(|error| error.within("links"))?;
+            self.read_list(links, |link| link.split(':').next().unwrap_or(link))
+                .map_err(|error| error.within("links"))?;
         }
         let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;

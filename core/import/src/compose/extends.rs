@@ -72,7 +72,8 @@ fn resolve_service<'a>(
     let file = field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
     let base_path = file.as_ref().map_or_else(|| path.to_owned(), |file| join(project.folder_of(path), file));
     if let Some(index) = chain.iter().position(|link| link.name == name && link.file == base_path) {
-        let names: Vec<_> = chain[index..].iter().map(|link| &link.name).chain([&name]).map(|name| short(name)).collect();
+        let names: Vec<_> =
+            chain[index..].iter().map(|link| &link.name).chain([&name]).map(|name| short(name)).collect();
         return Err(ReadError::at(extends.mark, format!("services extend each other: {}", names.join(" → "))));
     }
     let mut base = match file {

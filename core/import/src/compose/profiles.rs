@@ -36,8 +36,12 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
             }
         }
     }
-    let inactive: BTreeSet<String> =
-        services.iter().zip(&started).filter(|(_, started)| !**started).map(|(service, _)| service.spec.name.clone()).collect();
+    let inactive: BTreeSet<String> = services
+        .iter()
+        .zip(&started)
+        .filter(|(_, started)| !**started)
+        .map(|(service, _)| service.spec.name.clone())
+        .collect();
     for (service, started) in services.iter_mut().zip(started) {
         if started {
             service.spec.depends_on.retain(|name, _| !inactive.contains(name));

@@ -127,7 +127,11 @@ impl Project {
             if let Some(included) = self.read_included(&entry, files)? {
                 add_services(root, included);
             }
-            if root.get("services").and_then(|node| entries(node).ok()).is_some_and(|services| services.len() > SERVICES) {
+            if root
+                .get("services")
+                .and_then(|node| entries(node).ok())
+                .is_some_and(|services| services.len() > SERVICES)
+            {
                 return Err(ReadError::at(entry.mark, format!("more than {SERVICES} services in all")));
             }
         }
@@ -152,12 +156,12 @@ impl Project {
         if project.chain.len() > DEPTH_MAX {
             return Err(ReadError::at(entry.mark, format!("more than {DEPTH_MAX} files include one another")));
         }
-        if entry.variables.is_empty() {
+        if entry.env_files.is_empty() {
             // The default `.env` is optional, so its absence needs no note.
-project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?;
+            project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?;
         } else {
             // The last file takes precedence. A variable keeps its first value, so load the files in reverse.
-            for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
+            for path in entry.env_files.iter().rev().filter(|path| *path != "/dev/null") {
                 let path = join(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {
                     files.ignored.add(format!("the env file {} is missing", short(&path)));
@@ -198,7 +202,7 @@ struct Entry {
     paths: Vec<String>,
     folder: Option<String>,
     /// The paths listed under `env_file`.
-    /*>>env_files*/ variables: Vec<String>,
+    env_files: Vec<String>,
 }
 
 impl Entry {
@@ -218,9 +222,9 @@ impl Entry {
                 if paths.is_empty() {
                     return Err(ReadError::at(mark, "\"path\" is missing"));
                 }
-                Ok(Self { mark, paths, folder: part("project_directory")?.pop(), variables: part("env_file")? })
+                Ok(Self { mark, paths, folder: part("project_directory")?.pop(), env_files: part("env_file")? })
             }
-            _ => Ok(Self { mark, paths: vec![text(node)?], folder: None, variables: Vec::new() }),
+            _ => Ok(Self { mark, paths: vec![text(node)?], folder: None, env_files: Vec::new() }),
         }
     }
 }

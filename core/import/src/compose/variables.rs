@@ -18,7 +18,7 @@ const NAMES_MAX: usize = 40;
 /// The values of variables, and a record of the lookups that failed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Variables {
-    /*>>values*/ known: BTreeMap<String, String>,
+    values: BTreeMap<String, String>,
     /// The variables that were referenced but unset.
     unset: BTreeSet<String>,
     /// The required variables that were unset, each with the error message from the file.
@@ -30,12 +30,12 @@ pub(super) struct Variables {
 impl Variables {
     /// Returns the value of the variable `name`.
     pub fn get(&self, name: &str) -> Option<&str> {
-        self.known.get(name).map(String::as_str)
+        self.values.get(name).map(String::as_str)
     }
 
     /// Sets a variable, unless it already has a value.
     pub fn set(&mut self, name: &str, value: String) {
-        self.known.entry(name.to_owned()).or_insert(value);
+        self.values.entry(name.to_owned()).or_insert(value);
     }
 
     /// Loads the variables of a `.env` file. Variables that were already set keep their values. Within the file, the last assignment wins.
@@ -47,11 +47,11 @@ impl Variables {
         }
         for dotenv::Line { name, value, literal } in lines {
             let value = if literal { value } else { updated.expand(&value, DEPTH_MAX) };
-            if !self.known.contains_key(name) {
-                updated.known.insert(name.to_owned(), value);
+            if !self.values.contains_key(name) {
+                updated.values.insert(name.to_owned(), value);
             }
         }
-        self.known = updated.known;
+        self.values = updated.values;
     }
 
     /// Takes over the failed lookups and the byte count of `other`, which began as a clone of `self`.
@@ -160,7 +160,7 @@ impl Variables {
     }
 
     fn value(&mut self, name: &str) -> String {
-        let Some(value) = self.known.get(name) else {
+        let Some(value) = self.values.get(name) else {
             self.unset.insert(name.to_owned());
             return String::new();
         };
@@ -257,6 +257,6 @@ mod tests {
         }
         let mut variables = Variables::default();
         variables.load_dotenv(".env", &text, &mut Ignored::default());
-        assert!(variables.known.values().map(String::len).sum::<usize>() <= 2 * TEXT_LIMIT);
+        assert!(variables.values.values().map(String::len).sum::<usize>() <= 2 * TEXT_LIMIT);
     }
 }

@@ -70,7 +70,7 @@ pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioE
         sources.extend(task.period.map(|every| later_jobs(task, class, every)));
     }
     let first = tasks.first_mut().and_then(|task| task.class.take()).unwrap_or_default();
-    sources[0] = Source::written(first, tasks);
+    sources[0] = Source::from_tasks(first, tasks);
     Ok(sources)
 }
 

@@ -50,5 +50,5 @@ pub fn is_default_label(key: &str, value: &str) -> bool {
 /// Returns a possible value of the kubelet label `key` that is not among `excluded`.
 pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
     let (_, values) = KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
-values.iter().find(|value| !excluded.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
+    values.iter().find(|value| !excluded.iter().any(|other| other == *value)).map(|value| (*value).to_owned())
 }

@@ -81,18 +81,22 @@ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
         if terms.is_empty() || earlier_requirements.contains(&terms) {
             continue;
         }
-        let mut is_eligible = |machine: &Machine| service.placed_on.is_empty() || is_on(service, machine);
+        let mut is_eligible = |machine: &Machine| service.placed_on.is_empty() || is_bound_to(service, machine);
         if !machines.iter().filter(|machine| is_eligible(machine)).any(|machine| machine.meets(&terms)) {
             let new_count = anti_affinity_count(service).max(NODE_COUNT);
-            terms.iter().any(|term| add_labels_or_nodes(&mut machines, term, &earlier_requirements, new_count, &mut is_eligible));
+            terms.iter().any(|term| {
+                add_labels_or_nodes(&mut machines, term, &earlier_requirements, new_count, &mut is_eligible)
+            });
         }
         earlier_requirements.push(terms);
     }
-    let required_keys: BTreeSet<_> = earlier_requirements.iter().flatten().flatten().map(|expression| expression.key.as_str()).collect();
+    let required_keys: BTreeSet<_> =
+        earlier_requirements.iter().flatten().flatten().map(|expression| expression.key.as_str()).collect();
     let domains = domains(services);
     for (index, machine) in machines.iter_mut().enumerate() {
         // Kubelet labels apply implicitly. Make them explicit if a service selects on them.
-        let required_labels = machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
+        let required_labels =
+            machine.effective_labels.iter().filter(|(key, _)| *key != HOSTNAME && required_keys.contains(key.as_str()));
         machine.labels.extend(required_labels.map(|(key, value)| (key.clone(), value.clone())));
         for (key, count) in &domains {
             let prefix = key.rsplit('/').next().unwrap_or(key);
@@ -119,7 +123,7 @@ fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
 }
 
 /// Returns whether a container of `service` is bound to `machine` from the start.
-/*>>is_bound_to*/ fn is_on(service: &ServiceSpec, machine: &Machine) -> bool {
+fn is_bound_to(service: &ServiceSpec, machine: &Machine) -> bool {
     machine.name.as_ref().is_some_and(|name| service.placed_on.contains(name))
 }
 
@@ -154,8 +158,9 @@ fn add_labels_or_nodes(
 /// Returns the indices of the machines that `service` may run on, or is already bound to.
 pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usize> {
     let terms = required_terms(service);
-    let is_eligible =
-        |machine: &Machine| if service.placed_on.is_empty() { machine.meets(&terms) } else { is_on(service, machine) };
+    let is_eligible = |machine: &Machine| {
+        if service.placed_on.is_empty() { machine.meets(&terms) } else { is_bound_to(service, machine) }
+    };
     (0..machines.len()).filter(|index| is_eligible(&machines[*index])).collect()
 }
 

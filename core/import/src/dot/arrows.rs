@@ -19,7 +19,7 @@ pub(crate) enum Arrows {
 const KEY: &str = "arrows";
 
 /// Returns the meaning of the edges of `graph`, with an optional note that explains the choice to the user.
-/*>>detect*/ pub(super) fn of(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
+pub(super) fn detect(graph: &Graph) -> Result<(Arrows, Option<String>), ReadError> {
     if let Some((value, mark)) = graph.attributes.get(KEY) {
         let word: String = value.to_lowercase().chars().filter(char::is_ascii_alphabetic).collect();
         return match word.as_str() {
@@ -29,7 +29,7 @@ const KEY: &str = "arrows";
                 .within(KEY)),
         };
     }
-    if let Some(tool) = depends_on(graph) {
+    if let Some(tool) = dependency_tool(graph) {
         let note = format!("an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first");
         return Ok((Arrows::DependsOn, Some(note)));
     }
@@ -40,7 +40,7 @@ const KEY: &str = "arrows";
 }
 
 /// Returns the name of the tool that wrote `graph`, if it is one whose edges mean "depends on".
-/*>>dependency_tool*/ fn depends_on(graph: &Graph) -> Option<&'static str> {
+fn dependency_tool(graph: &Graph) -> Option<&'static str> {
     let has_attribute = |key: &str, wanted: &str| {
         graph.attributes.get(key).is_some_and(|(value, _)| value.eq_ignore_ascii_case(wanted))
     };
@@ -56,11 +56,16 @@ const KEY: &str = "arrows";
         let has_numeric_ids = graph.vertices.iter().enumerate().all(|(index, vertex)| vertex.name == index.to_string());
         let is_member =
             |vertex: &super::Vertex| vertex.attributes.get("shape").is_some_and(|(shape, _)| shape == "box");
-        has_numeric_ids && name.is_empty() && graph.vertices.first().is_some_and(is_member) && graph.attributes.is_empty()
+        has_numeric_ids
+            && name.is_empty()
+            && graph.vertices.first().is_some_and(is_member)
+            && graph.attributes.is_empty()
     };
     if runs_before(graph) {
         None
-    } else if majority_of_names(|name| name.starts_with("[root]")) || has_attribute("newrank", "true") && has_attribute("compound", "true") {
+    } else if majority_of_names(|name| name.starts_with("[root]"))
+        || has_attribute("newrank", "true") && has_attribute("compound", "true")
+    {
         Some("Terraform")
     } else if graph.has_legend {
         Some("CMake")

@@ -62,8 +62,12 @@ fn without_vertices(mut graph: Graph, removed: &BTreeSet<usize>) -> Graph {
     let mut positions = 0..;
     graph.vertices.retain(|_| positions.next().is_some_and(|vertex| !removed.contains(&vertex)));
     for vertex in &mut graph.vertices {
-        vertex.predecessors =
-            vertex.predecessors.iter().filter(|other| !removed.contains(other)).map(|other| new_index(*other)).collect();
+        vertex.predecessors = vertex
+            .predecessors
+            .iter()
+            .filter(|other| !removed.contains(other))
+            .map(|other| new_index(*other))
+            .collect();
     }
     graph
 }
@@ -122,7 +126,9 @@ impl<'a> Parser<'a> {
 
     fn expected<T>(&mut self, description: &str) -> Result<T, ReadError> {
         Err(match self.take()? {
-            Some((token, mark)) => ReadError::at(mark, format!("{} where {description} was expected", format_token(&token))),
+            Some((token, mark)) => {
+                ReadError::at(mark, format!("{} where {description} was expected", format_token(&token)))
+            }
             None => ReadError::unlocated(format!("the file ends where {description} was expected")),
         })
     }

@@ -19,7 +19,7 @@ pub(super) enum Token {
 pub(super) struct Tokens<'a> {
     text: &'a str,
     /// The byte offset of the first unread character.
-    /*>>offset*/ at: usize,
+    offset: usize,
     line: u32,
     /// The number of characters read on the current line.
     column: u32,
@@ -29,14 +29,14 @@ pub(super) struct Tokens<'a> {
 
 impl<'a> Tokens<'a> {
     pub fn new(text: &'a str) -> Self {
-        Self { text, at: 0, line: 1, column: 0, blank: true }
+        Self { text, offset: 0, line: 1, column: 0, blank: true }
     }
 
     /// Returns the next token and its source position, or `None` at the end of the input.
     pub fn next(&mut self) -> Result<Option<(Token, Mark)>, ReadError> {
         self.skip()?;
         let mark = self.mark();
-        let rest = &self.text[self.at..];
+        let rest = &self.text[self.offset..];
         let Some(first) = rest.chars().next() else { return Ok(None) };
         let token = match first {
             '-' if rest.starts_with("->") => self.take(2, Token::Arrow),
@@ -61,7 +61,7 @@ impl<'a> Tokens<'a> {
     }
 
     fn advance(&mut self, length: usize) {
-        for character in self.text[self.at..self.at + length].chars() {
+        for character in self.text[self.offset..self.offset + length].chars() {
             match character {
                 '\n' => {
                     self.line += 1;
@@ -74,7 +74,7 @@ impl<'a> Tokens<'a> {
                 }
             }
         }
-        self.at += length;
+        self.offset += length;
     }
 
     fn mark(&self) -> Mark {
@@ -84,10 +84,10 @@ impl<'a> Tokens<'a> {
     /// Skips whitespace, comments and preprocessor lines.
     fn skip(&mut self) -> Result<(), ReadError> {
         loop {
-            let rest = &self.text[self.at..];
+            let rest = &self.text[self.offset..];
             let blank = rest.len() - rest.trim_start().len();
             self.advance(blank);
-            let rest = &self.text[self.at..];
+            let rest = &self.text[self.offset..];
             if rest.starts_with("//") || rest.starts_with('#') && self.blank {
                 self.advance(rest.find('\n').unwrap_or(rest.len()));
             } else if rest.starts_with("/*") {
@@ -102,7 +102,7 @@ impl<'a> Tokens<'a> {
     }
 
     fn quoted(&mut self, mark: Mark) -> Result<Token, ReadError> {
-        let rest = &self.text[self.at..];
+        let rest = &self.text[self.offset..];
         let mut text = String::new();
         let mut characters = rest.char_indices().skip(1);
         while let Some((offset, character)) = characters.next() {
@@ -121,7 +121,7 @@ impl<'a> Tokens<'a> {
     }
 
     fn html(&mut self, mark: Mark) -> Result<Token, ReadError> {
-        let rest = &self.text[self.at..];
+        let rest = &self.text[self.offset..];
         let mut depth = 0_u32;
         for (offset, character) in rest.char_indices() {
             match character {
@@ -138,7 +138,7 @@ impl<'a> Tokens<'a> {
     }
 
     fn number(&mut self, mark: Mark) -> Result<Token, ReadError> {
-        let rest = &self.text[self.at..];
+        let rest = &self.text[self.offset..];
         let sign = usize::from(rest.starts_with('-'));
         let end = rest[sign..].find(|c: char| !c.is_ascii_digit() && c != '.').map_or(rest.len(), |end| end + sign);
         let text = &rest[..end];

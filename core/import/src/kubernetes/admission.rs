@@ -45,12 +45,12 @@ pub enum Denial {
     /// A violation of a LimitRange. `detail` is the bound with its resource name, or only the resource name for a ratio.
     LimitRange {
         range: String,
-        /*>>subject*/ who: String,
+        subject: String,
         bound: LimitBound,
-        /*>>detail*/ what: String,
+        detail: String,
     },
     AboveLimit {
-        /*>>subject*/ who: String,
+        subject: String,
         request: String,
         limit: String,
     },
@@ -99,7 +99,8 @@ impl Admission {
                 self.priorities.push(Class { name: object.name()?, template });
             }
             RUNTIME_CLASS => {
-                template.overhead = read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?.unwrap_or_default();
+                template.overhead =
+                    read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?.unwrap_or_default();
                 read(node, "scheduling", |scheduling| {
                     template.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
                     tolerations(scheduling).map(|parsed| template.tolerations = parsed)
@@ -159,7 +160,8 @@ impl Admission {
             Some(class) => {
                 pod.template.overhead.clone_from(&class.overhead);
                 pod.template.node_selector.extend(class.node_selector.clone());
-                let additions = class.tolerations.iter().filter(|toleration| !spec.template.tolerations.contains(toleration));
+                let additions =
+                    class.tolerations.iter().filter(|toleration| !spec.template.tolerations.contains(toleration));
                 pod.template.tolerations.extend(additions.cloned());
             }
             None if self.has_all(&self.runtimes) => {
@@ -179,7 +181,7 @@ impl Admission {
         let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
         // A pod from a live cluster was already admitted, perhaps before the limit range existed, so it gets no defaults.
         if stage == PodStage::New || !spec.was_admitted {
-            limits().for_each(|limit| limit.give_defaults(&mut amounts));
+            limits().for_each(|limit| limit.apply_defaults(&mut amounts));
         }
         let total = amounts.apply_to_template(&mut pod.template);
         let denial = limits().find_map(|limit| limit.denial(&amounts, &total));

@@ -33,8 +33,9 @@ pub struct Amounts {
 
 impl Amounts {
     /// Parses the resources of a pod `spec` with the API server's defaults. A container's request defaults to its limit. A pod-level request defaults to the pod-level limit if no container requests that resource.
-    /*>>from_spec*/ pub(super) fn of(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
-        let mut containers = required(spec, "containers", |list| read_each(list, |container| read_container(container, Role::Main)))?;
+    pub(super) fn from_spec(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
+        let mut containers =
+            required(spec, "containers", |list| read_each(list, |container| read_container(container, Role::Main)))?;
         containers.extend(read_list(spec, "initContainers", |container| {
             read_container(
                 container,
@@ -85,7 +86,9 @@ impl Amounts {
         };
         let is_covered = |(index, expected): (usize, &NamedContainer)| {
             let mut candidates = self.containers.iter().skip(if expected.name.is_empty() { index } else { 0 });
-            candidates.find(|actual| actual.name == expected.name).is_some_and(|actual| includes(&actual.amounts, &expected.amounts))
+            candidates
+                .find(|actual| actual.name == expected.name)
+                .is_some_and(|actual| includes(&actual.amounts, &expected.amounts))
         };
         template.containers.iter().enumerate().all(is_covered)
             && template
@@ -117,7 +120,8 @@ impl Amounts {
 
     /// Returns the names of the containers and then the init containers, in the order used by [`Self::apply_to_template`].
     pub fn container_names(&self) -> Vec<String> {
-        let select = |is_init| self.containers.iter().filter(move |container| (container.role == Role::Init) == is_init);
+        let select =
+            |is_init| self.containers.iter().filter(move |container| (container.role == Role::Init) == is_init);
         let pod_level = self.pod_level.as_ref().map(|_| "spec.resources".to_owned());
         select(false).chain(select(true)).map(|container| container.name.clone()).chain(pod_level).collect()
     }

@@ -125,11 +125,14 @@ fn pod_term(term: &kube::PodTerm, cx: &mut Context) -> PodTerm {
 fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     let is_selected = |(name, labels): &(&String, &kube::Labels)| match &term.namespace_selector {
         None if term.namespaces.is_empty() => **name == cx.namespace,
-        selector => term.namespaces.contains(name) || selector.as_ref().is_some_and(|selector| selector.matches(labels)),
+        selector => {
+            term.namespaces.contains(name) || selector.as_ref().is_some_and(|selector| selector.matches(labels))
+        }
     };
     let (selected, others): (Vec<_>, Vec<_>) = cx.namespaces.iter().partition(is_selected);
-    let names =
-        |namespaces: Vec<(&String, _)>| one_of(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect());
+    let names = |namespaces: Vec<(&String, _)>| {
+        one_of(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect())
+    };
     let needs_labels = term.namespace_selector.iter().flat_map(Selector::parts).any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
     if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
@@ -153,7 +156,8 @@ pub fn match_nothing() -> Match {
 fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleration> {
     // A time-limited toleration of a lost node becomes the service's eviction delay instead.
     let is_delay = |toleration: &&kube::Toleration| {
-        let is_for_lost_node = [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str()) && toleration.effect == Some(Effect::NoExecute);
+        let is_for_lost_node =
+            [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str()) && toleration.effect == Some(Effect::NoExecute);
         is_for_lost_node && spec.unreachable_seconds.is_some()
     };
     let mut converted = Vec::new();
@@ -165,8 +169,12 @@ fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleratio
             effect: original.effect.map(effect),
         };
         match original.operator {
-            kube::TolerationOperator::Equal => converted.push(build(TolerationOperator::Equal, &original.key, &original.value)),
-            kube::TolerationOperator::Exists => converted.push(build(TolerationOperator::Exists, &original.key, &original.value)),
+            kube::TolerationOperator::Equal => {
+                converted.push(build(TolerationOperator::Equal, &original.key, &original.value))
+            }
+            kube::TolerationOperator::Exists => {
+                converted.push(build(TolerationOperator::Exists, &original.key, &original.value))
+            }
             // A scenario's tolerations cannot compare numbers, so list each tolerated taint.
             kube::TolerationOperator::Lt | kube::TolerationOperator::Gt => {
                 for taint in cx.nodes.values().flat_map(|node| &node.taints).filter(|taint| original.tolerates(taint)) {

@@ -37,10 +37,12 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
     let mut unplaced = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
     set_demand(&mut unplaced, existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending));
     if *is_held {
-        cx.ignored.add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", unplaced.name));
+        cx.ignored
+            .add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", unplaced.name));
         unplaced.affinity.node.required = vec![match_nothing()];
     } else if unplaced.requests != service.requests && service.kind == ServiceKind::Service {
-        cx.ignored.add(format!("the new pods of {} ask for other amounts: they are a service of their own", unplaced.name));
+        cx.ignored
+            .add(format!("the new pods of {} ask for other amounts: they are a service of their own", unplaced.name));
     } else {
         return None;
     }
@@ -53,7 +55,8 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
 }
 
 fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Context) {
-    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } = converted;
+    let ConvertedService { service, next_pod: AdmittedPod { template, charge, denial, .. }, existing_pods, .. } =
+        converted;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
         ServiceKind::Daemon if cx.nodes.is_empty() => defaults::NODE_COUNT.into(),
@@ -123,8 +126,10 @@ fn note_unknown_classes(
 fn denial_text(denial: &Denial) -> String {
     match denial {
         Denial::NoSuchClass { kind, name } => format!("the {kind} {name} is not among those of the cluster"),
-        Denial::AboveLimit { who: subject, request, limit } => format!("{subject} asks for {request}, and its limit is {limit}"),
-        Denial::LimitRange { range, who: subject, bound, what: detail } => match bound {
+        Denial::AboveLimit { subject, request, limit } => {
+            format!("{subject} asks for {request}, and its limit is {limit}")
+        }
+        Denial::LimitRange { range, subject, bound, detail } => match bound {
             LimitBound::Min => format!("the LimitRange {range} requires {subject} to request at least {detail}"),
             LimitBound::Max => format!("the LimitRange {range} requires {subject} to have a limit of at most {detail}"),
             LimitBound::Ratio => {
@@ -140,7 +145,9 @@ fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     match quota.container_lacking_resource(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {
-            format!("the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {requested}")
+            format!(
+                "the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {requested}"
+            )
         }
     }
 }

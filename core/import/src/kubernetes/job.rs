@@ -58,7 +58,8 @@ fn job(
         cx.ignored.add(format!("{} has a parallelism of 0, so it has no pods", converted.service.name));
     }
     apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?;
-    converted.service.backoff_limit = Some(read(spec, "backoffLimit", |value| whole_number(value, u32::MAX))?.unwrap_or(DEFAULT_BACKOFF_LIMIT));
+    converted.service.backoff_limit =
+        Some(read(spec, "backoffLimit", |value| whole_number(value, u32::MAX))?.unwrap_or(DEFAULT_BACKOFF_LIMIT));
     let used = [
         "backoffLimit",
         "completionMode",
@@ -125,7 +126,7 @@ fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService
         let mut converted = Vec::new();
         for (index, task) in required(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
             let suffix = read(task, "name", text)?.unwrap_or_else(|| format!("task{index}"));
-            let result = part(format!("{name}-{suffix}"), task, &class, cx);
+            let result = replica_group(format!("{name}-{suffix}"), task, &class, cx);
             converted.push(result.map_err(|error| error.within_list(index).within("tasks"))?);
         }
         Ok(converted)
@@ -139,15 +140,16 @@ fn kubeflow_job(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converte
     let name = object.name()?;
     let mut converted = Vec::new();
     for role in entries(&specs.node)? {
-        let result = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
+        let result = replica_group(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
         converted.push(result.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?);
     }
-    read(spec, "runPolicy", |policy| apply_suspend(&mut converted, policy, cx)).map_err(|error| error.within("spec"))?;
+    read(spec, "runPolicy", |policy| apply_suspend(&mut converted, policy, cx))
+        .map_err(|error| error.within("spec"))?;
     Ok(Some(converted))
 }
 
 /// Converts one group of identical pods in a job with several roles. `class` is the default priority class.
-/*>>replica_group*/ fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+fn replica_group(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let pods = read(node, "replicas", replica_count)?.unwrap_or(1);
     let mut converted = required(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
@@ -179,7 +181,8 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                 let service = &mut converted.service;
                 let max = CONTAINERS as u16;
                 service.replicas = service.replicas.saturating_mul(copies).min(max);
-                service.parallelism = service.parallelism.map(|parallelism| parallelism.saturating_mul(copies).clamp(1, max));
+                service.parallelism =
+                    service.parallelism.map(|parallelism| parallelism.saturating_mul(copies).clamp(1, max));
                 Ok::<_, ReadError>(converted)
             };
             converted.push(read_entry().map_err(|error| error.within_list(index).within("replicatedJobs"))?);

@@ -47,25 +47,30 @@ impl LimitRangeItem {
         required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
     }
 
-    /*>>apply_defaults*/ pub fn give_defaults(&self, amounts: &mut Amounts) {
+    pub fn apply_defaults(&self, amounts: &mut Amounts) {
         if self.kind == "Container" {
-            amounts.containers.iter_mut().for_each(|container| merge(&mut container.amounts, &self.defaults, |explicit, _| explicit));
+            amounts
+                .containers
+                .iter_mut()
+                .for_each(|container| merge(&mut container.amounts, &self.defaults, |explicit, _| explicit));
         }
     }
 
     /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total for the whole pod.
     pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
-            "Container" => {
-                amounts.containers.iter().find_map(|container| self.violation(display_name(&container.name), &container.amounts))
-            }
+            "Container" => amounts
+                .containers
+                .iter()
+                .find_map(|container| self.violation(display_name(&container.name), &container.amounts)),
             "Pod" => self.violation("Pod", total),
             _ => None,
         }
     }
 
     fn violation(&self, subject: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
-        let denial = |bound, detail| Denial::LimitRange { range: self.name.clone(), who: subject.to_owned(), bound, what: detail };
+        let denial =
+            |bound, detail| Denial::LimitRange { range: self.name.clone(), subject: subject.to_owned(), bound, detail };
         let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|request| request < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
         let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
@@ -90,7 +95,7 @@ pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
         let request = format_with_resource(name, requests[name]);
         let limit = amount(name, *limit);
-        Some(Denial::AboveLimit { who: display_name(&container.name).to_owned(), request, limit })
+        Some(Denial::AboveLimit { subject: display_name(&container.name).to_owned(), request, limit })
     })
 }
 

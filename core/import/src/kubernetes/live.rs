@@ -80,7 +80,9 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
     let owner_keys: BTreeSet<&Key> = owners.iter().flatten().collect();
     // Follow owner references as far as the file has them. No real chain is as long as the limit.
     let root = |first: usize| {
-        (0..OWNER_DEPTH_MAX).fold(first, |index, _| owners[index].as_ref().and_then(|owner| controllers.get(owner)).copied().unwrap_or(index))
+        (0..OWNER_DEPTH_MAX).fold(first, |index, _| {
+            owners[index].as_ref().and_then(|owner| controllers.get(owner)).copied().unwrap_or(index)
+        })
     };
     let mut cluster = Cluster::default();
     let mut root_indices = BTreeMap::new();
@@ -109,7 +111,11 @@ pub fn group_by_owner<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Clust
             None if pod.node.is_none() && at(object.node, &["status", "phase"]).is_none() => {}
             None => cluster.roots[root_indices[&index]].1.push(pod),
             Some(owner) => {
-                match controllers.get(owner).or_else(|| controllers.get(&object.deployment(owner)?)).map(|controller| root(*controller)) {
+                match controllers
+                    .get(owner)
+                    .or_else(|| controllers.get(&object.deployment(owner)?))
+                    .map(|controller| root(*controller))
+                {
                     Some(controller) => {
                         if let Some(root_index) = root_indices.get(&controller) {
                             cluster.roots[*root_index].1.push(pod);
@@ -186,8 +192,10 @@ pub fn place_existing_pods(
     cx: &mut Context,
 ) -> Result<(), ReadError> {
     let status = field(object.node, "status");
-    let succeeded =
-        status.map(|status| read(status, "succeeded", |node| whole_number(node, u16::MAX.into()))).transpose()?.flatten();
+    let succeeded = status
+        .map(|status| read(status, "succeeded", |node| whole_number(node, u16::MAX.into())))
+        .transpose()?
+        .flatten();
     let service = &mut converted.service;
     match object.kind.as_str() {
         "Job" => service.replicas = service.replicas.saturating_sub(succeeded.unwrap_or(0) as u16),
@@ -196,14 +204,14 @@ pub fn place_existing_pods(
         _ => {}
     }
     if !pods.is_empty() {
-        observe(converted, pods, cx)?;
+        adopt_pod_demands(converted, pods, cx)?;
         assign_nodes(converted, pods, cx);
     }
     Ok(())
 }
 
 /// Takes requests and priorities from existing pods, which include the changes made by admission. Replicas differ only by revision, so one bound pod represents all bound pods, and one pending pod all pending ones.
-/*>>adopt_pod_demands*/ fn observe(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+fn adopt_pod_demands(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
     converted.existing_pods.clear();
     converted.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
@@ -310,7 +318,7 @@ pub fn orphan_services(owner: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<
             "Job" | "CronJob" => job::make_job(&mut converted, pods.len().min(u16::MAX.into()) as u16),
             _ => workload::spread_by_default(&mut converted),
         }
-        observe(&mut converted, &pods, cx)?;
+        adopt_pod_demands(&mut converted, &pods, cx)?;
         assign_nodes(&mut converted, &pods, cx);
         services.push(converted);
     }

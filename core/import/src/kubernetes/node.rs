@@ -5,7 +5,7 @@ use super::object::Object;
 use super::placement::taint;
 use super::pod::scenario_amounts;
 use super::spec::{NOT_READY, UNREACHABLE};
-use super::value::{at, condition, is_condition_true, own_labels, quantities};
+use super::value::{at, condition, is_condition_true, metadata_labels, quantities};
 use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, read_list};
 use crate::defaults;
 use crate::tree::{field, flag, read, text};
@@ -18,7 +18,7 @@ pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
 /// Parses a Node object into the scheduler's type, omitting its images.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
-    let mut node = Node { name: object.name()?, labels: own_labels(object.node)?, ..Node::default() };
+    let mut node = Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
     node.labels.entry(HOSTNAME.to_owned()).or_insert_with(|| node.name.clone());
     let allocatable = read(object.node, "status", |status| {
         quantities(status, if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" })
@@ -46,7 +46,8 @@ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadEr
     let mut node = read_node(object)?;
     defaults::label_as_kubelet(&mut node.labels);
     let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
-    let images = read(object.node, "status", |status| read_list(status, "images", |image| read_list(image, "names", text)))?;
+    let images =
+        read(object.node, "status", |status| read_list(status, "images", |image| read_list(image, "names", text)))?;
     let name = node.name.clone();
     let mut labels = node.labels.clone();
     if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {

@@ -21,8 +21,9 @@ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
         ..PodTemplate::default()
     };
     read(spec, "affinity", |affinity| {
-        let terms =
-            |rules: &Node| Ok((read_list(rules, REQUIRED_AFFINITY, pod_term)?, preferred(rules, "podAffinityTerm", pod_term)?));
+        let terms = |rules: &Node| {
+            Ok((read_list(rules, REQUIRED_AFFINITY, pod_term)?, preferred(rules, "podAffinityTerm", pod_term)?))
+        };
         (pod.affinity, pod.preferred_affinity) = read(affinity, "podAffinity", terms)?.unwrap_or_default();
         (pod.anti_affinity, pod.preferred_anti_affinity) =
             read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
@@ -41,15 +42,18 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
 
 /// Parses the `labelSelector` of `term`, without the expressions that the API server merged in from `matchLabelKeys`. The keys express the same condition, and also apply to the next revision.
 fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
-    let is_merged =
-        |expression: &Node| list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(expression, &["key"]));
+    let is_merged = |expression: &Node| {
+        list_at(term, &["matchLabelKeys"]).iter().any(|key| text_at(key, &[]) == text_at(expression, &["key"]))
+    };
     read(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
 fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
-    let others = read_list(node, "matchExpressions", |expression| Ok(Some(requirement(expression)?).filter(|_| !is_dropped(expression))))?;
+    let others = read_list(node, "matchExpressions", |expression| {
+        Ok(Some(requirement(expression)?).filter(|_| !is_dropped(expression)))
+    })?;
     Ok(exact.chain(others.into_iter().flatten()).collect())
 }
 

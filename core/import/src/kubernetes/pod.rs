@@ -144,8 +144,9 @@ pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> 
 
 /// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a volume mentioned in the scheduler's message.
 pub fn is_held(pod: &Node) -> bool {
-    let message =
-        condition(pod, "PodScheduled").filter(|scheduled| !is_condition_true(scheduled)).and_then(|scheduled| text_at(scheduled, &["message"]));
+    let message = condition(pod, "PodScheduled")
+        .filter(|scheduled| !is_condition_true(scheduled))
+        .and_then(|scheduled| text_at(scheduled, &["message"]));
     !list_at(pod, &["spec", "schedulingGates"]).is_empty()
         || message.is_some_and(|message| message.contains("volume") || message.contains("Volume"))
 }
@@ -209,7 +210,8 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
         numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.containers)
     {
         let requests = &parsed.amounts.requests;
-        if let Some((name, limit)) = parsed.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
+        if let Some((name, limit)) =
+            parsed.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
         {
             let request = amount(name, requests[name]);
             let limit = amount(name, *limit);

@@ -21,7 +21,9 @@ pub fn slowest(probes: Vec<Health>) -> Option<Health> {
 fn probe(probe: &Node) -> Result<Health, ReadError> {
     let number = |key: &str, default: u32| {
         Ok::<_, ReadError>(
-            read(probe, key, |value| whole_number(value, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
+            read(probe, key, |value| whole_number(value, 1_000_000_000))?
+                .filter(|number| *number > 0)
+                .unwrap_or(default),
         )
     };
     let seconds = |key: &str, default: u32| Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()));

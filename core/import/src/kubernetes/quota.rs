@@ -45,12 +45,17 @@ impl QuotaCharge {
             Some(("requests", name)) => amounts.requests.contains_key(name),
             other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
         };
-        let unstated = |key| Some((key, amounts.containers.iter().find(|container| !specifies(&container.amounts, key))?.name.clone()));
+        let unstated = |key| {
+            Some((key, amounts.containers.iter().find(|container| !specifies(&container.amounts, key))?.name.clone()))
+        };
         charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.pod_level.is_none()).filter_map(unstated));
-        let is_best_effort = ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
+        let is_best_effort =
+            ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|request| *request == 0));
         let required = pod.affinity.iter().chain(&pod.anti_affinity);
-        let preferred = pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|weighted| &weighted.term);
-        let is_cross_namespace = required.chain(preferred).any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
+        let preferred =
+            pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|weighted| &weighted.term);
+        let is_cross_namespace =
+            required.chain(preferred).any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
         let scopes = [
             Some(if is_best_effort { "BestEffort" } else { "NotBestEffort" }),
             Some(if spec.has_deadline { "Terminating" } else { "NotTerminating" }),

@@ -41,7 +41,7 @@ struct Scaler {
     /// The kind and name of the workload.
     pub target: (String, String),
     pub min_replicas: u16,
-pub max_replicas: u16,
+    pub max_replicas: u16,
     /// Whether `behavior` is set. If not, Kubernetes uses an older scaling rule than a scenario's `autoscale`.
     pub has_behavior: bool,
 }
@@ -92,8 +92,9 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
         if !services.iter().any(|entry| is_target(&entry.key)) {
             let scaler_name = short(&scaler.name);
             let name = short(name);
-            cx.ignored
-                .add(format!("the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"));
+            cx.ignored.add(format!(
+                "the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"
+            ));
         }
         for NamespacedService { converted, .. } in services.iter_mut().filter(|entry| is_target(&entry.key)) {
             let service = &mut converted.service;
@@ -132,7 +133,8 @@ fn apply_budgets(services: &mut [NamespacedService], budgets: &[DisruptionBudget
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut has_match = false;
         for NamespacedService { converted: ConvertedService { service, .. }, key } in services.iter_mut() {
-            let matches = labels.as_ref().is_some_and(|selector| selector.iter().all(|label| label.holds(&service.labels)));
+            let matches =
+                labels.as_ref().is_some_and(|selector| selector.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;
             }
@@ -177,7 +179,7 @@ fn scaler(object: &Object, [min_key, max_key]: [&str; 2], default_min: u16) -> R
             namespace: object.namespace()?,
             target,
             min_replicas,
-max_replicas: max_replicas.max(min_replicas),
+            max_replicas: max_replicas.max(min_replicas),
             has_behavior: BEHAVIORS
                 .iter()
                 .any(|path| path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()),

@@ -56,7 +56,7 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
             || KUSTOMIZE_KEYS.iter().any(|key| has(key))
             || has("replicaCount")
             || mentions("apiVersion") && mentions("kind")
-            || action(text).is_some_and(|(_, is_helm)| is_helm))
+            || find_template_action(text).is_some_and(|(_, is_helm)| is_helm))
 }
 
 /// Returns an explanatory error if a map without `kind` is a Helm chart, Helm values or a kustomization.
@@ -81,7 +81,7 @@ pub fn explain_object(object: &Object) -> Option<&'static str> {
 
 /// Replaces a YAML syntax `error` with a more helpful one if `text` is a template.
 pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
-    match action(text) {
+    match find_template_action(text) {
         Some((mark, true)) => error_at(mark, TEMPLATE_HINT),
         _ => explain_value(text, error),
     }
@@ -90,7 +90,7 @@ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
 /// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines are not checked, because a valid manifest may contain templates for other programs, such as alerts.
 pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
     let line = (error.line as usize).checked_sub(1).and_then(|line| text.lines().nth(line)).unwrap_or_default();
-    match action(line) {
+    match find_template_action(line) {
         Some((mark, is_helm)) => {
             error_at(Mark { line: error.line, ..mark }, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT })
         }
@@ -104,14 +104,14 @@ fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
 
 /// Rejects a service whose name or image has an unrendered placeholder. Such a template can still be valid YAML.
 pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
-    match action(&service.name).or_else(|| action(&service.image.name)) {
+    match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name)) {
         Some((_, is_helm)) => Err(ReadError::at(mark, if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT })),
         None => Ok(()),
     }
 }
 
 /// Returns the position of the first template action (`{{`) outside comments, and whether it is Helm's. Helm actions take precedence.
-/*>>find_template_action*/ fn action(text: &str) -> Option<(Mark, bool)> {
+fn find_template_action(text: &str) -> Option<(Mark, bool)> {
     let mut other = None;
     for (number, line) in text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#')) {
         for (start, _) in line.match_indices("{{") {

@@ -2,7 +2,7 @@
 
 use super::amounts::Amounts;
 use super::placement::constraints;
-use super::value::{at, list_at, own_labels, quantities, seconds, text_at};
+use super::value::{at, list_at, metadata_labels, quantities, seconds, text_at};
 use super::{priority, read_list};
 use crate::tree::{field, read, required, text};
 use switchyard_algorithms::kube::{
@@ -44,10 +44,10 @@ pub struct PodSpec {
 impl PodSpec {
     /// Parses a Pod or pod template: a map with `metadata` and `spec`.
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
-        let labels = own_labels(pod)?;
+        let labels = metadata_labels(pod)?;
         required(pod, "spec", |spec| {
             let name = |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
-            let amounts = Amounts::of(spec, on_error)?;
+            let amounts = Amounts::from_spec(spec, on_error)?;
             let overhead = quantities(spec, "overhead")?;
             let template = PodTemplate { namespace, labels, overhead, ..constraints(spec)? };
             let runtime_class = name("runtimeClassName").or_else(|error| on_error(error).map(|()| None))?;
@@ -84,7 +84,9 @@ impl PodSpec {
         let classes =
             [(&self.priority_class, &template.priority_class), (&self.runtime_class, &template.runtime_class)];
         self.amounts.covers(&template.amounts)
-            && labels.iter().all(|(actual, expected)| expected.iter().all(|(key, value)| actual.get(key) == Some(value)))
+            && labels
+                .iter()
+                .all(|(actual, expected)| expected.iter().all(|(key, value)| actual.get(key) == Some(value)))
             && classes.iter().all(|(actual, expected)| expected.is_empty() || actual == expected)
             && (expected.node_affinity == NodeAffinity::default() || actual.node_affinity == expected.node_affinity)
             && has_all(&actual.tolerations, &expected.tolerations)
@@ -120,13 +122,16 @@ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
 
 fn host_ports(spec: &Node) -> Quantities {
     let key = if text_at(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
-    let sidecars =
-        list_at(spec, &["initContainers"]).iter().filter(|container| text_at(container, &["restartPolicy"]) == Some("Always"));
+    let sidecars = list_at(spec, &["initContainers"])
+        .iter()
+        .filter(|container| text_at(container, &["restartPolicy"]) == Some("Always"));
     let mut taken = Quantities::new();
     for port in
         list_at(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list_at(container, &["ports"]))
     {
-        let Some(number) = field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0") else { continue };
+        let Some(number) = field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0") else {
+            continue;
+        };
         let name = format!("{number}/{}", text_at(port, &["protocol"]).unwrap_or("TCP"));
         match text_at(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
             Some(address) => {

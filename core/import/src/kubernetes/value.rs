@@ -31,7 +31,7 @@ pub fn list_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
     at(node, path).and_then(|list| items(list).ok()).unwrap_or_default()
 }
 
-/*>>metadata_labels*/ pub fn own_labels(object: &Node) -> Result<Labels, ReadError> {
+pub fn metadata_labels(object: &Node) -> Result<Labels, ReadError> {
     Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?.flatten().unwrap_or_default())
 }
 

@@ -112,8 +112,9 @@ fn in_place_strategy(spec: &Node, workload_kind: &str, cx: &mut Context) -> Resu
     let default = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
     let update = read(spec, "updateStrategy", |node| {
         if read(node, "type", text)?.is_some_and(|kind| kind == "OnDelete") {
-            cx.ignored
-                .add(format!("the pods of a {workload_kind} are replaced when its image changes, not when they are deleted"));
+            cx.ignored.add(format!(
+                "the pods of a {workload_kind} are replaced when its image changes, not when they are deleted"
+            ));
         }
         read(node, "rollingUpdate", |part| {
             note_unused_keys(part, &["maxSurge", "maxUnavailable"], "a rolling update", &mut cx.ignored)?;
@@ -175,11 +176,14 @@ fn daemon_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, Rea
 fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
     required(object.node, "spec", |spec| {
-        let annotations =
-            field(spec, "template").and_then(|value| field(value, "metadata")).and_then(|value| field(value, "annotations"));
+        let annotations = field(spec, "template")
+            .and_then(|value| field(value, "metadata"))
+            .and_then(|value| field(value, "annotations"));
         let mut replicas = 1;
         for key in ["initial-scale", "min-scale", "initialScale", "minScale"] {
-            let Some(scale) = annotations.and_then(|annotations| field(annotations, &format!("autoscaling.knative.dev/{key}"))) else {
+            let Some(scale) =
+                annotations.and_then(|annotations| field(annotations, &format!("autoscaling.knative.dev/{key}")))
+            else {
                 continue;
             };
             replicas = text(scale)?.parse().unwrap_or(replicas).max(replicas);

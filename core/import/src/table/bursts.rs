@@ -45,7 +45,7 @@ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
     let mut columns = Vec::new();
     let mut cpu_labels = Vec::new();
     for (index, cell) in header.iter().enumerate() {
-        let heading = Heading::of(cell);
+        let heading = Heading::parse(cell);
         let word = heading.word.replace(|c: char| c.is_ascii_digit(), "");
         let (label, unit) = split_brackets(&heading.unit);
         let is_length = || column_by_name(&word).is_some_and(|(column, _)| KNOWN_COLUMNS[column].0 == "length");

@@ -134,5 +134,8 @@ fn time_of_day(text: &str) -> Option<f64> {
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
     let utc_offset = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
-    Some(parse_clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { utc_offset } else { -utc_offset })
+    Some(
+        parse_clock(text[..sign].trim_end(), HOUR)?
+            - if text[sign..].starts_with('+') { utc_offset } else { -utc_offset },
+    )
 }

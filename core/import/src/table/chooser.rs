@@ -29,17 +29,18 @@ pub struct ColumnChooser {
 
 impl ColumnChooser {
     /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every column is recognised or holds results.
-    /*>>from_text*/ pub fn of(text: &str) -> Option<Self> {
+    pub fn from_text(text: &str) -> Option<Self> {
         let head = sheet::head(text);
         let map = ColumnMap::default();
         if let Ok(mut sheet) = Sheet::find(head, &map) {
-            let survey = Survey::of(&mut sheet);
-            survey.unused_columns(&sheet).find(|index| !Heading::of(&sheet.header[*index]).is_result())?;
+            let survey = Survey::from_sheet(&mut sheet);
+            survey.unused_columns(&sheet).find(|index| !Heading::parse(&sheet.header[*index]).is_result())?;
             let first_row = sheet.rows().1.filter_map(Result::ok).find(|row| !is_rule(row))?;
             return Some(Self::new(&sheet.header, &first_row, &sheet.columns));
         }
         let (header, first_row) = sheet::likely_header(head)?;
-        let mut chooser = Self { is_refused: true, ..Self::new(&header, &first_row, &Columns::of(&header, &map)) };
+        let mut chooser =
+            Self { is_refused: true, ..Self::new(&header, &first_row, &Columns::from_header(&header, &map)) };
         if chooser.heading_of("arrival").is_none() {
             // Map the arrival to no heading explicitly, so that a heading that resembles "arrival" causes no error.
             chooser.pick("arrival", None);
@@ -50,7 +51,7 @@ impl ColumnChooser {
     /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a table or needs no chooser.
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
         let incoming = Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
-        Self::of(&encoding::decode(&incoming.bytes(0).ok()?)?)
+        Self::from_text(&encoding::decode(&incoming.bytes(0).ok()?)?)
     }
 
     fn new(header: &StringRecord, first_row: &StringRecord, columns: &Columns) -> Self {

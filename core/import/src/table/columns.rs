@@ -15,7 +15,7 @@ pub(super) struct Heading {
 }
 
 impl Heading {
-    /*>>parse*/ pub fn of(cell: &str) -> Self {
+    pub fn parse(cell: &str) -> Self {
         let cell = cell.trim_start_matches('#').trim();
         let cell = if cell.is_empty() { "#" } else { cell };
         let (name, bracket) = match cell.split_once(['(', '[', '（']) {
@@ -63,7 +63,9 @@ const ID_COLUMN: usize = 3;
 pub(super) fn column_by_name(word: &str) -> Option<(usize, usize)> {
     let find = |word: &str| {
         let rank = |names: &[&str]| names.iter().position(|name| *name == word);
-        let foreign = || FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + FOREIGN_PENALTY, index_of(column)?)));
+        let foreign = || {
+            FOREIGN_NAMES.iter().find_map(|(column, names)| Some((rank(names)? + FOREIGN_PENALTY, index_of(column)?)))
+        };
         let direct = KNOWN_COLUMNS.iter().enumerate().find_map(|(column, (_, names))| Some((column, rank(names)?)));
         direct.or_else(|| foreign().map(|(rank, column)| (column, rank)))
     };
@@ -93,7 +95,7 @@ fn index_of(column: &str) -> Option<usize> {
 /// Returns the unit for `column` that `heading` gives in brackets or as its last word.
 fn unit_in(heading: &str, column: usize) -> Option<f64> {
     let last = || heading.rsplit_once([' ', '_', '-', '/']).and_then(|(_, last)| unit_of(column, &last.to_lowercase()));
-    unit_of(column, &Heading::of(heading).unit).or_else(last)
+    unit_of(column, &Heading::parse(heading).unit).or_else(last)
 }
 
 /// Returns the size of the unit `word` in seconds or megabytes, if `column` holds times or sizes.
@@ -129,7 +131,7 @@ pub(super) struct Columns {
 
 impl Columns {
     /// Detects the columns of `row`, treating it as the header.
-    /*>>from_header*/ pub fn of(row: &StringRecord, map: &ColumnMap) -> Self {
+    pub fn from_header(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
         let mut ranks = [usize::MAX; KNOWN_COLUMNS.len()];
         let mut symbols = [None; SYMBOLS.len()];
@@ -148,15 +150,16 @@ impl Columns {
             }
             columns.is_transposed |=
                 index > 0 && if map.is_empty() { cell.contains(is_digit) } else { cell.starts_with(is_digit) };
-            let heading = Heading::of(cell);
+            let heading = Heading::parse(cell);
             with_d_suffix.extend((heading.unit == "d").then_some(index));
             let stem = heading.word.strip_suffix('i').unwrap_or(&heading.word);
             if let Some(symbol) = SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem)) {
                 symbols[symbol] = Some((index, time_unit(&heading.unit).unwrap_or(1.0)));
                 columns.with_unit.extend(time_unit(&heading.unit).map(|_| index));
             }
-            let matched =
-                heading.known_column().filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
+            let matched = heading
+                .known_column()
+                .filter(|(column, rank, _)| *rank < ranks[*column] && !columns.is_mapped[*column]);
             if let Some((column, rank, unit)) = matched {
                 ranks[column] = rank;
                 columns.with_unit.extend(unit.map(|_| index));
@@ -197,8 +200,8 @@ impl Columns {
     /// Returns the unit of a column that the user calls `requested` and the file calls `heading`. The user's unit wins.
     fn mapped_unit(&mut self, column: usize, requested: &str, heading: &str) -> Option<f64> {
         let file_unit = unit_in(heading, column);
-        let word = Heading::of(requested).unit;
-        if word.is_empty() || word == Heading::of(heading).unit {
+        let word = Heading::parse(requested).unit;
+        if word.is_empty() || word == Heading::parse(heading).unit {
             return file_unit;
         }
         let unit = unit_of(column, &word);
@@ -343,10 +346,10 @@ impl Columns {
 
 /// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores spelling, and finally the unit too.
 pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
-    let wanted = Heading::of(heading);
+    let wanted = Heading::parse(heading);
     let loosely = |needs_same_unit: bool| {
         let matches = |found: Heading| found.word == wanted.word && (!needs_same_unit || found.unit == wanted.unit);
-        header.iter().position(|cell| !cell.is_empty() && matches(Heading::of(cell)))
+        header.iter().position(|cell| !cell.is_empty() && matches(Heading::parse(cell)))
     };
     header
         .iter()
@@ -357,7 +360,7 @@ pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
 
 /// Returns the note for an unused column with the heading `cell`.
 pub(super) fn unused_note(cell: &str) -> String {
-    let result = if Heading::of(cell).is_result() { ": the run computes it" } else { "" };
+    let result = if Heading::parse(cell).is_result() { ": the run computes it" } else { "" };
     format!("the column {:?} is not used{result}", short(cell))
 }
 
@@ -366,6 +369,6 @@ pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String
     let (_, names) = KNOWN_COLUMNS.iter().find(|(name, _)| *name == column)?;
     // Short names are within one typo of almost anything.
     let long_names: Vec<_> = names.iter().copied().filter(|name| name.chars().count() > 4).collect();
-    let unknown = header.iter().map(Heading::of).filter(|heading| heading.known_column().is_none());
+    let unknown = header.iter().map(Heading::parse).filter(|heading| heading.known_column().is_none());
     unknown.map(|heading| switchyard_base::hint::hint(&heading.word, &long_names)).find(|hint| !hint.is_empty())
 }

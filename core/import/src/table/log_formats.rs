@@ -19,7 +19,7 @@ const JMETER_MARKS: [&str; 5] = ["responsecode", "responsemessage", "threadname"
 
 /// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that program's columns and units.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
-    let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
+    let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
     // In a course exercise, `realtime` may be a flag, so require further Nextflow columns.

@@ -23,12 +23,12 @@ impl ColumnMap {
     /// # Errors
     /// Returns an error if `column` is not a name of a column that can be mapped.
     pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
-        let Some((index, _)) = column_by_name(&Heading::of(column).word)
+        let Some((index, _)) = column_by_name(&Heading::parse(column).word)
             .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
             let names = KNOWN_COLUMNS.iter().map(|(name, _)| *name).filter(|name| !FALLBACK_COLUMNS.contains(name));
-let names: Vec<_> = ["work"].into_iter().chain(names).collect();
-let hint = hint(column, &names);
+            let names: Vec<_> = ["work"].into_iter().chain(names).collect();
+            let hint = hint(column, &names);
             return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), names.join(", ")));
         };
         self.headings.insert(index, heading.trim().to_owned());

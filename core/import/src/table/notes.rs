@@ -39,7 +39,7 @@ const UNUSED_MAX: usize = 5;
 /// The notes collected while reading a table. Only the first few skipped rows are listed individually.
 #[derive(Default)]
 pub(super) struct Notes {
-    /*>>messages*/ all: Vec<String>,
+    messages: Vec<String>,
     skipped: usize,
     /// The number of rows that are Slurm job steps.
     pub step_rows: usize,
@@ -60,7 +60,7 @@ impl Notes {
     const SHOWN_MAX: usize = 10;
 
     pub fn add(&mut self, note: impl Into<String>) {
-        self.all.push(note.into());
+        self.messages.push(note.into());
     }
 
     pub fn remark(&mut self, remark: Remark) {
@@ -86,7 +86,7 @@ impl Notes {
     /// Adds notes on unused columns, and on columns used as fallbacks for others.
     pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
-        self.all.extend_from_slice(&columns.notes);
+        self.messages.extend_from_slice(&columns.notes);
         let headings: Vec<_> = survey.unused_columns(sheet).map(|index| &header[index]).collect();
         if headings.len() <= UNUSED_MAX {
             headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
@@ -128,9 +128,11 @@ impl Notes {
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
         if self.ambiguous_clock.is_none() && row.counts_hours() {
-            let unitless_cell =
-                |column| row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0));
-            let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(unitless_cell);
+            let unitless_cell = |column| {
+                row.text(column).filter(|_| row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0))
+            };
+            let mut cells =
+                ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(unitless_cell);
             self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
         }
         if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
@@ -165,9 +167,10 @@ impl Notes {
             self.add(format!("{count} of {total} jobs {description}"));
         }
         self.note_times(sheet, epoch);
-        self.all.extend(self.units.sentences(sheet));
+        self.messages.extend(self.units.sentences(sheet));
         // Textbooks use both relative and absolute deadlines. Warn only if every task could meet its deadline as an absolute time.
-        let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0);
+        let is_after_end =
+            |task: &TaskSpec| task.deadline.is_some_and(|deadline| deadline.0 >= task.arrival.0 + task.work.0);
         let is_unqualified = |(index, _): (usize, f64)| !sheet.header[index].to_lowercase().contains("rel");
         if sheet.columns.position_of("deadline").is_some_and(is_unqualified)
             && epoch == Epoch::Run
@@ -182,7 +185,7 @@ impl Notes {
         if self.skipped > Self::SHOWN_MAX {
             self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN_MAX));
         }
-        self.all
+        self.messages
     }
 
     fn note_times(&mut self, sheet: &Sheet, epoch: Epoch) {

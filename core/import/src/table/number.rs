@@ -70,13 +70,13 @@ impl NumberFormat {
         };
         let (integer_part, thousands) = if has_fraction { (&text[..last], other) } else { (text, separator) };
         let has_thousands = integer_part.contains(thousands);
-if has_thousands && !is_grouped_by(integer_part, thousands) {
-    Err(NumberError::NoNumber)
-} else if !has_thousands && separator == "." {
-    Ok(Cow::Borrowed(text))
-} else {
-    Ok(Cow::Owned(text.replace(thousands, "").replace(',', ".")))
-}
+        if has_thousands && !is_grouped_by(integer_part, thousands) {
+            Err(NumberError::NoNumber)
+        } else if !has_thousands && separator == "." {
+            Ok(Cow::Borrowed(text))
+        } else {
+            Ok(Cow::Owned(text.replace(thousands, "").replace(',', ".")))
+        }
     }
 
     /// Parses a number without a unit.
@@ -84,16 +84,23 @@ if has_thousands && !is_grouped_by(integer_part, thousands) {
         let cell = &*to_half_width(cell);
         let grouping = |ch: char| matches!(ch, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
         let is_grouped = cell.contains(grouping)
-    && cell.split(grouping).skip(1).all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3);
-let joined: Cow<str> = if is_grouped { Cow::Owned(cell.replace(grouping, "")) } else { Cow::Borrowed(cell) };
+            && cell.split(grouping).skip(1).all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3);
+        let joined: Cow<str> = if is_grouped { Cow::Owned(cell.replace(grouping, "")) } else { Cow::Borrowed(cell) };
         let normalised = self.normalise(&joined)?;
-        let number =
-            normalised.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| normalised.parse().ok());
+        let number = normalised
+            .bytes()
+            .all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte))
+            .then(|| normalised.parse().ok());
         number.flatten().ok_or(NumberError::NoNumber)
     }
 
     /// Parses a number with an optional unit, and multiplies it by the unit's size as given by `unit`, or else by `default_unit`.
-    pub fn parse_amount(&self, cell: &str, default_unit: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
+    pub fn parse_amount(
+        &self,
+        cell: &str,
+        default_unit: f64,
+        unit: fn(&str) -> Option<f64>,
+    ) -> Result<f64, NumberError> {
         self.parse_with_unit(cell, unit).map(|(number, unit_size)| number * unit_size.unwrap_or(default_unit))
     }
 
@@ -135,7 +142,11 @@ let joined: Cow<str> = if is_grouped { Cow::Owned(cell.replace(grouping, "")) } 
                 clock::sum_of_terms(cell, default_unit, &|term| self.parse_with_unit(term, time_unit).ok()).ok_or(error)
             })?,
         };
-        Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 { NumberError::TooLong } else { NumberError::NoNumber })
+        Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 {
+            NumberError::TooLong
+        } else {
+            NumberError::NoNumber
+        })
     }
 
     /// Returns whether `cell` is written as a time, even if it is too large or an ambiguous date.
@@ -161,11 +172,11 @@ pub(super) fn size_unit(word: &str) -> Option<f64> {
 
 /// Converts the full-width digits and punctuation of Chinese and Japanese keyboards to ASCII.
 fn to_half_width(text: &str) -> Cow<'_, str> {
-    /*>>FULL_WIDTH*/ const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
+    const FULL_WIDTH: std::ops::RangeInclusive<char> = '！'..='～';
     let to_ascii = |ch: char| {
-        if WIDE.contains(&ch) { char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch) } else { ch }
+        if FULL_WIDTH.contains(&ch) { char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch) } else { ch }
     };
-    if text.contains(|ch| WIDE.contains(&ch)) {
+    if text.contains(|ch| FULL_WIDTH.contains(&ch)) {
         Cow::Owned(text.chars().map(to_ascii).collect())
     } else {
         Cow::Borrowed(text)
@@ -214,7 +225,7 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
 mod tests {
     use super::{HOUR, NumberError, NumberFormat};
 
-    /*>>infer_format*/ fn learnt(cells: &[&str]) -> NumberFormat {
+    fn infer_format(cells: &[&str]) -> NumberFormat {
         let mut format = NumberFormat::UNCLEAR;
         cells.iter().for_each(|cell| format.learn(cell));
         format.settled()
@@ -252,7 +263,7 @@ mod tests {
             (&[], "1,2,3", Err(NumberError::NoNumber)),
         ];
         for (cells, text, expected) in cases {
-            assert_eq!(learnt(cells).parse_number(text), expected, "{text} beside {cells:?}");
+            assert_eq!(infer_format(cells).parse_number(text), expected, "{text} beside {cells:?}");
         }
     }
 }

@@ -4,8 +4,8 @@ mod bursts;
 
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;
-use super::number::{self, NumberError, NumberFormat, SeparatorRole};
 use super::notes::Remark;
+use super::number::{self, NumberError, NumberFormat, SeparatorRole};
 use super::sheet::is_comment;
 use super::survey::{Epoch, Survey};
 use csv::StringRecord;
@@ -77,7 +77,7 @@ impl<'r> Row<'r> {
     }
 
     /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported by [`Self::task`] instead.
-    /*>>skip_reason*/ pub fn why_left_out(&self) -> Option<Remark> {
+    pub fn skip_reason(&self) -> Option<Remark> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
             || self.text("cpu") == Some("0")

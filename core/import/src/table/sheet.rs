@@ -98,12 +98,13 @@ impl<'t> Sheet<'t> {
         if let Some(found) = header(head(text), map) {
             return Self::new(found.0.normalise(text), found);
         }
-        let transposed = transpose(text, map).and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
+        let transposed =
+            transpose(text, map).and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
         let (found, transposed) = transposed.ok_or_else(|| no_header_error(head(text), map))?;
         Self::new(Cow::Owned(found.0.normalise(&transposed).into_owned()), found)
     }
 
-    fn new(text: Cow<'t, str>, (separator, header_index, header, columns): Found) -> Result<Self, TableError> {
+    fn new(text: Cow<'t, str>, (separator, header_index, header, columns): HeaderMatch) -> Result<Self, TableError> {
         if !columns.has("arrival")
             && !columns.is_mapped("arrival")
             && let Some(hint) = did_you_mean("arrival", &header)
@@ -179,7 +180,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     let Some((separator, rows)) = cells(head) else { return false };
     let first = &rows[0];
     let rest = &rows[1..];
-    let columns = Columns::of(first, &map);
+    let columns = Columns::from_header(first, &map);
     let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
     let is_header = || !may_be_prose || (0..first.len()).any(|index| columns.reads_column(index));
     // Check only the first rows, because the last row of `head` may be truncated.
@@ -198,10 +199,10 @@ pub(super) fn head(text: &str) -> &str {
 }
 
 /// A detected header: its separator, row index, cells and recognised columns.
-/*>>HeaderMatch*/ type Found = (Separator, usize, StringRecord, Columns);
+type HeaderMatch = (Separator, usize, StringRecord, Columns);
 
 /// Finds the header row, preferring one with both an arrival and a length to one with only a length.
-fn header(head: &str, map: &ColumnMap) -> Option<Found> {
+fn header(head: &str, map: &ColumnMap) -> Option<HeaderMatch> {
     let is_complete = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
     find_header(head, map, |columns, commented| !commented && is_complete(columns, commented))
         .or_else(|| find_header(head, map, is_complete))
@@ -225,11 +226,11 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
 }
 
 /// Finds the first row accepted by `is_header`, which receives the row's columns and whether it is a comment.
-fn find_header(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
+fn find_header(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<HeaderMatch> {
     Separator::ALL.into_iter().find_map(|separator| {
         let normalised = separator.normalise(head);
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok).enumerate();
-        let mut candidates = rows.map(|(index, row)| (separator, index, Columns::of(&row, map), row));
+        let mut candidates = rows.map(|(index, row)| (separator, index, Columns::from_header(&row, map), row));
         let found = candidates.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
         found.map(|(separator, index, columns, row)| (separator, index, row, columns))
     })
@@ -255,7 +256,7 @@ fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
         }
         let rows: Vec<_> = separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
         let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
-        let columns = Columns::of(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
+        let columns = Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
         let width = rows.iter().map(|row| row.len()).max().filter(|_| columns.has("length") && rows.len() > 1)?;
         let column = |index: usize| rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t");
         Some((0..width).map(column).collect::<Vec<_>>().join("\n"))

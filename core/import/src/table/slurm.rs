@@ -60,8 +60,8 @@ pub(super) enum RowKind {
 
 impl SlurmTable {
     /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to the most suitable Slurm columns.
-    /*>>detect*/ pub fn of(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
-        let words: Vec<String> = header.iter().map(|cell| Heading::of(cell).word).collect();
+    pub fn detect(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
+        let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
         let find = |names: &[&str]| names.iter().find_map(|name| words.iter().position(|word| word == name));
         let has = |names: &[&str]| find(names).is_some();
         let length = columns.position_of("length").map_or("elapsed", |(index, _)| &words[index]);
@@ -113,7 +113,9 @@ impl SlurmTable {
             }
             (Some((_, "0")), _) => RowKind::Job,
             (Some(_), _) => RowKind::LoneStep,
-            (None, Some(stem)) if is_named || previous_job.starts_with(stem) && !previous_job.ends_with('+') => RowKind::Step,
+            (None, Some(stem)) if is_named || previous_job.starts_with(stem) && !previous_job.ends_with('+') => {
+                RowKind::Step
+            }
             (None, Some(_)) => RowKind::Truncated,
             (None, None) if id.contains('+') => RowKind::Component,
             (None, None) => RowKind::Job,
@@ -122,14 +124,14 @@ impl SlurmTable {
 
     /// Returns whether the row's state, such as `CANCELLED by 1001`, means that the job may never have started.
     pub fn may_be_unstarted(&self, row: &StringRecord) -> bool {
-        self.is_in(row, &UNSTARTED)
+        self.has_state(row, &UNSTARTED)
     }
 
     pub fn is_unfinished(&self, row: &StringRecord) -> bool {
-        self.is_in(row, &UNFINISHED)
+        self.has_state(row, &UNFINISHED)
     }
 
-    /*>>has_state*/ fn is_in(&self, row: &StringRecord, states: &[&str]) -> bool {
+    fn has_state(&self, row: &StringRecord, states: &[&str]) -> bool {
         let prefix = self.state.and_then(|index| row.get(index)?.get(..4));
         prefix.is_some_and(|prefix| states.iter().any(|state| state.eq_ignore_ascii_case(prefix)))
     }
@@ -165,7 +167,8 @@ pub(super) fn fixed_width_to_tabs(text: &str) -> Option<String> {
     let is_rule = |line: &str| line.contains("- -") && line.bytes().all(|byte| b"- ".contains(&byte));
     let is_slurm_heading = |word: &str| ["JobID", "Elapsed", "Submit", "AllocCPUS", "NCPUS", "NNodes"].contains(&word);
     let mut pairs = text.lines().zip(text.lines().skip(1)).take(super::sheet::HEAD_LINES_MAX);
-    let (header, rule) = pairs.find(|(header, rule)| is_rule(rule) && header.split_whitespace().any(is_slurm_heading))?;
+    let (header, rule) =
+        pairs.find(|(header, rule)| is_rule(rule) && header.split_whitespace().any(is_slurm_heading))?;
     let gaps: Vec<usize> = rule.trim_end().match_indices("- ").map(|(offset, _)| offset + 1).collect();
     if header.split_whitespace().count() != gaps.len() + 1 {
         return None;

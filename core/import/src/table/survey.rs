@@ -2,8 +2,8 @@
 
 use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use super::columns::Columns;
-use super::number::{NumberFormat, SeparatorRole};
 use super::log_formats;
+use super::number::{NumberFormat, SeparatorRole};
 use super::row::is_placeholder;
 use super::sheet::{Separator, Sheet};
 use super::slurm::SlurmTable;
@@ -52,12 +52,13 @@ pub(super) struct Survey {
 
 impl Survey {
     /// Scans the rows of `sheet`, and resolves the columns that the header alone does not determine.
-    /*>>from_sheet*/ pub fn of(sheet: &mut Sheet) -> Self {
+    pub fn from_sheet(sheet: &mut Sheet) -> Self {
         let first_rows: Vec<_> = sheet.rows().1.filter_map(Result::ok).take(50).collect();
         let units_line =
             first_rows.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
-        let ids: Vec<_> = first_rows.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
-        let mut slurm = SlurmTable::of(&sheet.header, &mut sheet.columns, &ids);
+        let ids: Vec<_> =
+            first_rows.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
+        let mut slurm = SlurmTable::detect(&sheet.header, &mut sheet.columns, &ids);
         let is_log = slurm.is_some() || log_formats::recognise(&sheet.header, &mut sheet.columns);
         let needs_instants = slurm.is_some() || !sheet.columns.has("length");
         let has_only_starts = is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
@@ -69,7 +70,7 @@ impl Survey {
         if sheet.columns.has("cpu") && (slurm.is_none() || !sheet.columns.has("memory")) {
             sheet.columns.set_position("nodes", None);
         }
-        let mut seen = Seen::default();
+        let mut seen = Observations::default();
         let is_comma_separated = sheet.separator == Separator::Comma;
         for (index, row) in sheet.rows().1.filter_map(Result::ok).enumerate() {
             if index > SAMPLE_ROWS && is_comma_separated && slurm.is_none() && seen.is_plain(&sheet.columns) {
@@ -89,7 +90,7 @@ impl Survey {
         let mentions_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
         let may_be_serial = arrival.is_some_and(|index| !sheet.columns.has_unit(index)) && seen.are_serial_dates();
         let has_dates =
-            slurm.is_some() || mentions_date || may_be_serial && seen.has_long_fraction && !seen.splits_a_second;
+            slurm.is_some() || mentions_date || may_be_serial && seen.has_long_fraction && !seen.has_fractional_seconds;
         let epoch = seen.epoch(&sheet.columns, has_dates);
         seen.resolve_columns(&mut sheet.columns, epoch);
         Self { number_format, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units_line }
@@ -110,7 +111,7 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
 
 /// The observations collected from the rows scanned so far.
 #[derive(Default)]
-/*>>Observations*/ struct Seen {
+struct Observations {
     number_format: Option<NumberFormat>,
     /// The order of day and month, once a date has implied it.
     order: Option<DateOrder>,
@@ -127,7 +128,7 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
     /// Whether any arrival has at least 6 decimals, which as a number of days resolves a tenth of a second.
     has_long_fraction: bool,
     /// Whether any arrival, read as a number of days, is not a whole number of seconds.
-    /*>>has_fractional_seconds*/ splits_a_second: bool,
+    has_fractional_seconds: bool,
     /// The first point in time that is written as a clock time, in seconds.
     first_clock: Option<f64>,
     /// Whether any clock time falls in each quarter of the day. The fifth entry is for 24:00 and later.
@@ -142,7 +143,7 @@ fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'
     names_nodes: bool,
 }
 
-impl Seen {
+impl Observations {
     fn learn(&mut self, row: &StringRecord, columns: &Columns) {
         let cell = |column: &str| cell(row, columns, column);
         let format = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
@@ -170,7 +171,7 @@ impl Seen {
             let seconds = number * DAY;
             self.number_max = self.number_max.max(number);
             self.has_long_fraction |= arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
-            self.splits_a_second |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
+            self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
         }
         self.has_dates |= Date::read(arrival).is_some();
         if let Some(deadline) = cell("deadline") {
@@ -215,7 +216,9 @@ impl Seen {
         let unit = columns.position_of("arrival").map_or(1.0, |(_, unit)| unit);
         // If the header has no unit, infer it from the magnitude of the numbers.
         let unix_unit = |min: f64| {
-            UNITS.iter().find(|(_, seconds)| (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds)))
+            UNITS
+                .iter()
+                .find(|(_, seconds)| (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds)))
         };
         let [night, morning, afternoon, _, later] = self.quarters;
         let is_overnight = self.first_clock >= Some(18.0 * HOUR) && (night || morning) && !afternoon && !later;

@@ -79,21 +79,21 @@ fn a_refused_table_is_read_once_its_length_is_chosen() {
 #[test]
 fn a_chooser_begins_with_the_columns_that_are_read() {
     let text = "Sheet 1\npid,burst,Saapui\nP1,5,2\n";
-    let mut chooser = ColumnChooser::of(text).unwrap();
+    let mut chooser = ColumnChooser::from_text(text).unwrap();
     assert_eq!(["name", "length", "arrival"].map(|column| chooser.heading_of(column)), [Some(0), Some(1), None]);
     assert!(!chooser.needs_choice());
     chooser.pick("arrival", Some(2));
     chooser.pick("name", None);
     assert_eq!(tasks(text, chooser.column_map()), "? 2s 5s");
     let misspelt = "name,arival,length\na,1,2\n";
-    assert_eq!(tasks(misspelt, ColumnChooser::of(misspelt).unwrap().column_map()), "a 0s 2s");
+    assert_eq!(tasks(misspelt, ColumnChooser::from_text(misspelt).unwrap().column_map()), "a 0s 2s");
 }
 
 #[test]
 fn there_is_nothing_to_choose_without_an_unknown_heading() {
     for text in ["pid,burst,waiting time\nP1,5,0\n", "P1 0 8\nP2 1 4\n", "P1 0 8, P2 1 4", "some words\nand more\n", ""]
     {
-        assert_eq!(ColumnChooser::of(text), None, "{text}");
+        assert_eq!(ColumnChooser::from_text(text), None, "{text}");
     }
     assert!(ColumnChooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
     assert_eq!(ColumnChooser::of_file("a.yaml", ORDERS.as_bytes()), None);

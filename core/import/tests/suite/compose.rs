@@ -38,7 +38,7 @@ fn read(text: &str) -> Opened {
 }
 
 #[track_caller]
-/*>>assert_rejected*/ fn refused(files: &[File], expected: &str) {
+fn assert_rejected(files: &[File], expected: &str) {
     match open(files) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{}", files[0].1),
@@ -54,7 +54,7 @@ impl Opened {
 
     /// Returns the names of the services that the service `name` depends on.
     #[track_caller]
-    /*>>dependencies*/ fn needs(&self, name: &str) -> Vec<&str> {
+    fn dependencies(&self, name: &str) -> Vec<&str> {
         self.service(name).depends_on.keys().map(String::as_str).collect()
     }
 
@@ -64,18 +64,18 @@ impl Opened {
     }
 
     #[track_caller]
-    /*>>expect_note*/ fn tells(&self, part: &str) {
+    fn expect_note(&self, part: &str) {
         assert!(self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is not in {:#?}", self.0.ignored);
     }
 
     #[track_caller]
-    /*>>expect_no_note*/ fn tells_nothing_of(&self, part: &str) {
+    fn expect_no_note(&self, part: &str) {
         assert!(!self.0.ignored.iter().any(|note| note.contains(part)), "{part:?} is in {:#?}", self.0.ignored);
     }
 
     /// Runs the scenario with `overrides` applied, and returns the final view.
     #[track_caller]
-    /*>>run_to_end*/ fn end(&self, overrides: &[(&str, &str)]) -> View {
+    fn run_to_end(&self, overrides: &[(&str, &str)]) -> View {
         let mut world = World::new(&self.0.scenario.with(overrides).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         world.view()
@@ -83,9 +83,10 @@ impl Opened {
 
     /// Runs the scenario, and asserts each service's final number of ready or completed containers.
     #[track_caller]
-    /*>>expect_final_containers*/ fn ends(&self, expected: &[(&str, u16)]) {
-        let view = self.end(&[]);
-        let found: Vec<_> = view.services.iter().map(|service| (service.name.as_str(), service.ready + service.completed)).collect();
+    fn expect_final_containers(&self, expected: &[(&str, u16)]) {
+        let view = self.run_to_end(&[]);
+        let found: Vec<_> =
+            view.services.iter().map(|service| (service.name.as_str(), service.ready + service.completed)).collect();
         assert_eq!(found, expected, "{:#?}", self.0.ignored);
     }
 }

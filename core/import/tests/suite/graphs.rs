@@ -3,7 +3,7 @@
 use switchyard_import::{Format, Imported, open, open_as};
 
 /// Formats each task as `name<predecessors`, in file order.
-/*>>format_tasks*/ fn shown(imported: &Imported) -> String {
+fn format_tasks(imported: &Imported) -> String {
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
     let task = |task: &switchyard_scenario::TaskSpec| {
         let predecessors = if task.after.is_empty() { String::new() } else { format!("<{}", task.after.join(",")) };
@@ -13,9 +13,9 @@ use switchyard_import::{Format, Imported, open, open_as};
 }
 
 #[track_caller]
-/*>>assert_tasks*/ fn reads(text: &str, expected: &str) -> Vec<String> {
+fn assert_tasks(text: &str, expected: &str) -> Vec<String> {
     let imported = open("graph.dot", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    assert_eq!(shown(&imported), expected, "{text}");
+    assert_eq!(format_tasks(&imported), expected, "{text}");
     imported.ignored
 }
 
@@ -39,13 +39,13 @@ fn arrows_point_as_their_tool_means_them() {
         "digraph G { graph [arrows=\"depends on\"] app -> lib }",
     ];
     for text in depends_on_graphs {
-        reads(text, "app<lib; lib");
+        assert_tasks(text, "app<lib; lib");
     }
-    reads(
+    assert_tasks(
         "digraph mygraph {\n  node [shape=box];\n  \"//app\"\n  \"//app\" -> \"//lib:lib\"\n  \"//lib:lib\"\n}",
         "//app<//lib:lib; //lib:lib",
     );
-    reads(
+    assert_tasks(
         "digraph compile { \n\":jar\" -> \":classes\" [color=2];\n\":jar\" [shape=\"hexagon\"];\n}",
         ":jar<:classes; :classes",
     );
@@ -58,35 +58,35 @@ fn arrows_point_as_their_tool_means_them() {
         "digraph G { rankdir=RL; arrows=runs_before; app; lib -> app }",
     ];
     for text in runs_before_graphs {
-        assert_eq!(reads(text, "app<lib; lib"), [""; 0], "{text}");
+        assert_eq!(assert_tasks(text, "app<lib; lib"), [""; 0], "{text}");
     }
 }
 
 #[test]
 fn a_graph_from_an_unknown_tool_gets_a_note_on_edge_direction() {
     let text = "digraph { a -> b }";
-    let notes = reads(text, "a; b<a");
+    let notes = assert_tasks(text, "a; b<a");
     assert!(notes[0].contains("arrows=depends_on"), "{notes:?}");
     assert!(notes[0].contains("switchyard import dependencies"), "{notes:?}");
-    assert_eq!(shown(&open_as(Format::Dependencies, "g", text.as_bytes()).unwrap()), "a<b; b");
+    assert_eq!(format_tasks(&open_as(Format::Dependencies, "g", text.as_bytes()).unwrap()), "a<b; b");
     let error = open("g.dot", b"digraph { arrows=up\n a -> b }").unwrap_err();
     assert_eq!(error.to_string(), "line 1, column 18, arrows: \"up\" where depends_on or runs_before was expected");
 }
 
 #[test]
 fn tasks_are_called_by_their_labels() {
-    reads(
+    assert_tasks(
         "digraph snakemake_dag { 0[label=\"all\"]; 1[label=\"align\\nsample: A\"]; 2[label=\"align\\nsample: A\"]; 1 -> 0; 2 -> 0 }",
         "all<align sample: A,align sample: A (2); align sample: A; align sample: A (2)",
     );
-    reads(
+    assert_tasks(
         "digraph { a [label=<<b>Cut</b><br/>&amp; sew>]; b [label=\"\\N of \\G\"]; c [label=\"\"]; d [xlabel=\"x\", label=\"\"] }",
         "Cut & sew; b of; c; x",
     );
-    reads(
+    assert_tasks(
         "digraph { a [shape=record, label=\"{<in> load|{rows|index}}\"]; a:in:n; b [label=\"<ROOT>\"] }",
         "load rows index; <ROOT>",
     );
     let long = "x".repeat(1_000);
-    reads(&format!("digraph {{ \"{long}\" }}"), &long);
+    assert_tasks(&format!("digraph {{ \"{long}\" }}"), &long);
 }

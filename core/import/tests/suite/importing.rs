@@ -5,7 +5,7 @@ use switchyard_import::open;
 use switchyard_scenario::{Binding, Io, Scenario};
 
 #[track_caller]
-/*>>assert_error*/ fn wrong(name: &str, bytes: &[u8], expected: &str) {
+fn assert_error(name: &str, bytes: &[u8], expected: &str) {
     match open(name, bytes) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected),
@@ -82,32 +82,32 @@ fn an_imported_scenario_reads_back_as_it_was_written() {
 #[test]
 fn an_invalid_log_is_rejected_with_its_position() {
     let with_line = |line: &str| format!("{LOG}{line}\n");
-    wrong(
+    assert_error(
         "x.swf",
         with_line("5 40 -1 7").as_bytes(),
         "line 11, column 10: the line ends after 4 of 18 columns: expected the allocated processors here",
     );
-    wrong(
+    assert_error(
         "x.swf",
         with_line("5 40 -1 seven 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: \"seven\" where a number was expected",
     );
-    wrong(
+    assert_error(
         "x.swf",
         with_line("5 40 -1 -7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: -7 where a number from 0 up, or -1 for unknown, was expected",
     );
-    wrong(
+    assert_error(
         "x.swf",
         with_line("5 40 -1 NaN 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1").as_bytes(),
         "line 11, column 9, run time: \"NaN\" where a number was expected",
     );
-    wrong(
+    assert_error(
         "x.swf",
         with_line("5 40 -1 7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1 -1").as_bytes(),
         "line 11, column 48: more than 18 columns: \"-1\" is extra",
     );
-    wrong("x.swf", b"; Version: 2.2\n", "there are no jobs in this file: expected lines of 18 numbers");
+    assert_error("x.swf", b"; Version: 2.2\n", "there are no jobs in this file: expected lines of 18 numbers");
     // A file truncated at any point must not panic: it is rejected or read without the incomplete job.
     for end in 0..LOG.len() {
         let _ = open("x.swf", &LOG.as_bytes()[..end]);
@@ -150,24 +150,24 @@ fn a_table_becomes_classes_of_tasks() {
 
 #[test]
 fn an_invalid_table_is_rejected_with_its_position() {
-    wrong(
+    assert_error(
         "t.csv",
         b"arrival,lenght\n0,1\n",
         "line 1, column 1: the column \"length\" is missing: the header names arrival, lenght (did you mean \"length\"?)",
     );
-    wrong(
+    assert_error(
         "t.csv",
         b"arrival,length\n0,-1\n",
         "line 2, column 2, length: \"-1\" where a number of seconds from 0 up, or a time with a unit such as 250ms, was expected",
     );
-    wrong("t.csv", b"arrival,length\n0,1\n2\n", "line 3, column 1: 1 columns where the header has 2");
-    wrong("t.csv", b"arrival,length\n,1\n", "line 2, column 1, arrival: nothing where a time was expected");
-    wrong(
+    assert_error("t.csv", b"arrival,length\n0,1\n2\n", "line 3, column 1: 1 columns where the header has 2");
+    assert_error("t.csv", b"arrival,length\n,1\n", "line 2, column 1, arrival: nothing where a time was expected");
+    assert_error(
         "t.csv",
         b"arrival,length,cpu\n0,1,NaN\n",
         "line 2, column 3, cpu: \"NaN\" where a number from 0 to 4000000 was expected",
     );
-    wrong("t.csv", b"arrival,length\n", "there are no tasks below the header row");
+    assert_error("t.csv", b"arrival,length\n", "there are no tasks below the header row");
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn formats_are_detected_from_content() {
     assert!(open("log.txt", LOG.as_bytes()).is_ok());
     assert!(open("table.txt", TABLE.as_bytes()).is_ok());
     assert!(open("x", b"version: 1\nnodes: [{}]\n").is_ok());
-    wrong(
+    assert_error(
         "x",
         b"hello world",
         "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes manifest, a \
@@ -185,19 +185,19 @@ fn formats_are_detected_from_content() {
 
 #[test]
 fn non_text_input_is_rejected_quickly() {
-    wrong("x.swf", b"\x1f\x8b\x08\x00", "the gzip file is truncated");
-    wrong("x.swf", b"PK\x03\x04", "the file is a zip archive: unpack it first");
-    wrong(
+    assert_error("x.swf", b"\x1f\x8b\x08\x00", "the gzip file is truncated");
+    assert_error("x.swf", b"PK\x03\x04", "the file is a zip archive: unpack it first");
+    assert_error(
         "x.yaml",
         b"ab\nc\x00",
         "line 2, column 2: a text was expected, and the byte here is 0x00: this looks like binary data",
     );
-    wrong(
+    assert_error(
         "x.yaml",
         &vec![0x80; 9_000_000],
         "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
     );
-    wrong("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
+    assert_error("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
     // Printable garbage must fail in bounded time, whatever the file extension.
     let mut state = 1_u64;
     let mut garbage = Vec::with_capacity(9_999_999);

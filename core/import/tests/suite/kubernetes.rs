@@ -1,6 +1,6 @@
 //! Imports and runs realistic Kubernetes files, and checks where each service's containers end up.
 
-use crate::manifests::{end, service};
+use crate::manifests::{run_to_end, service};
 use std::fmt::Write;
 use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
@@ -14,8 +14,8 @@ fn read(text: &str) -> Imported {
 }
 
 /// Runs `scenario`, and returns one line per service with its containers' nodes, such as `web: - w1 w2`. A pending container is `-`, and a completed one is `done`.
-/*>>final_placement*/ fn told(scenario: &Scenario) -> String {
-    let view = end(scenario);
+fn final_placement(scenario: &Scenario) -> String {
+    let view = run_to_end(scenario);
     let mut lines = String::new();
     for (index, service) in view.services.iter().enumerate() {
         let containers = view.containers.iter().filter(|container| container.service.index() == index);
@@ -33,20 +33,20 @@ fn read(text: &str) -> Imported {
 }
 
 #[track_caller]
-/*>>assert_placement*/ fn runs(text: &str, expected: &str) {
-    assert_eq!(told(&read(text).scenario), expected, "\n{text}");
+fn assert_placement(text: &str, expected: &str) {
+    assert_eq!(final_placement(&read(text).scenario), expected, "\n{text}");
 }
 
 /// Asserts that the final placement is `expected`, and that an import note contains `note`.
 #[track_caller]
-/*>>assert_placement_and_note*/ fn notes(text: &str, expected: &str, note: &str) {
+fn assert_placement_and_note(text: &str, expected: &str, note: &str) {
     let Imported { scenario, ignored } = read(text);
-    assert_eq!(told(&scenario), expected, "\n{text}");
+    assert_eq!(final_placement(&scenario), expected, "\n{text}");
     assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
 }
 
 #[track_caller]
-/*>>assert_rejected*/ fn refused(name: &str, text: &str, expected: &str) {
+fn assert_rejected(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert!(error.to_string().contains(expected), "{error}\n{text:.600}"),
@@ -97,22 +97,26 @@ fn generated_machines_have_the_required_labels() {
             "topologySpreadConstraints: [{maxSkew: 1, topologyKey: failure-domain.beta.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ",
         ),
     ] {
-        runs(&text, "web: w1 w2\n");
+        assert_placement(&text, "web: w1 w2\n");
     }
-    notes(&with_spec("nodeSelector: {pool: a}, "), "web: w1 w2\n", "made up with what the file asks for: pool=a");
+    assert_placement_and_note(
+        &with_spec("nodeSelector: {pool: a}, "),
+        "web: w1 w2\n",
+        "made up with what the file asks for: pool=a",
+    );
     let zones = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ";
-    notes(&with_spec(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
-    runs(&with_spec("nodeName: worker-7, "), "web: worker-7 worker-7\n");
+    assert_placement_and_note(&with_spec(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
+    assert_placement(&with_spec("nodeName: worker-7, "), "web: worker-7 worker-7\n");
 }
 
 /// Labels that exclude each other are on different machines.
 #[test]
 fn conflicting_selectors_get_separate_machines() {
     let pool = |name: &str| deployment(name, 2, &format!("nodeSelector: {{pool: {name}}}, "));
-    runs(&(pool("a") + &pool("b")), "a: w1 w2\nb: w4 w5\n");
+    assert_placement(&(pool("a") + &pool("b")), "a: w1 w2\nb: w4 w5\n");
     let windows = deployment("iis", 1, "nodeSelector: {kubernetes.io/os: windows}, ");
     let linux = deployment("web", 1, "nodeSelector: {beta.kubernetes.io/os: linux}, ");
-    runs(&(windows + &linux), "iis: w1\nweb: w4\n");
+    assert_placement(&(windows + &linux), "iis: w1\nweb: w4\n");
 }
 
 /// Enough machines are generated for pods with anti-affinity to each other.
@@ -124,13 +128,17 @@ fn anti_affinity_gets_enough_machines() {
         )
     };
     for topology in ["kubernetes.io/hostname", "topology.kubernetes.io/zone"] {
-        runs(&deployment("db", 5, &anti_affinity(topology)), "db: w1 w2 w3 w4 w5\n");
+        assert_placement(&deployment("db", 5, &anti_affinity(topology)), "db: w1 w2 w3 w4 w5\n");
     }
     let ports = deployment("proxy", 4, "").replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
-    runs(&ports, "proxy: w1 w2 w3 w4\n");
+    assert_placement(&ports, "proxy: w1 w2 w3 w4\n");
     let affinity = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
-    notes(&deployment("web", 1, affinity), "web: w1\n", "web has an affinity to pods that are not in the file");
-    runs(&(deployment("cache", 1, "") + &deployment("web", 2, affinity)), "cache: w1\nweb: w1 w1\n");
+    assert_placement_and_note(
+        &deployment("web", 1, affinity),
+        "web: w1\n",
+        "web has an affinity to pods that are not in the file",
+    );
+    assert_placement(&(deployment("cache", 1, "") + &deployment("web", 2, affinity)), "cache: w1\nweb: w1 w1\n");
 }
 
 #[test]
@@ -144,28 +152,32 @@ fn unrendered_sources_are_identified_in_the_error() {
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec:\n  replicas: \"{{ .Values.n }}\"\n  template: {spec: {containers: [{image: x}]}}\n",
         "{{/* labels */}}\n{{- define \"web.labels\" -}}\napp: web\n{{- end }}\n",
     ] {
-        refused("templates/a.yaml", text, helm);
+        assert_rejected("templates/a.yaml", text, helm);
     }
-    refused(
+    assert_rejected(
         "a.yaml",
         "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ app_name }}\n",
         "line 4, column 9: {{ ... }} has yet to be filled in",
     );
-    refused("Chart.yaml", "apiVersion: v2\nname: web\nversion: 0.1.0\n", "this describes a Helm chart");
-    refused("values.yaml", "replicaCount: 2\nimage: {repository: nginx}\n", "these are the values of a Helm chart");
+    assert_rejected("Chart.yaml", "apiVersion: v2\nname: web\nversion: 0.1.0\n", "this describes a Helm chart");
+    assert_rejected(
+        "values.yaml",
+        "replicaCount: 2\nimage: {repository: nginx}\n",
+        "these are the values of a Helm chart",
+    );
     for text in [
         "resources: [a.yaml]\nnamePrefix: dev-\n",
         "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [a.yaml]\n",
     ] {
-        refused("kustomization.yaml", text, "this is a kustomization, which names the files of its manifests");
+        assert_rejected("kustomization.yaml", text, "this is a kustomization, which names the files of its manifests");
     }
-    refused("a.yaml", "# to do\n---\n# later\n", "there is nothing in this file but comments");
-    refused(
+    assert_rejected("a.yaml", "# to do\n---\n# later\n", "there is nothing in this file but comments");
+    assert_rejected(
         "a.yaml",
         "apiVersion: v1\nkind: Secret\n---\napiVersion: v1\nkind: ConfigMap\n",
         "found ConfigMap, Secret",
     );
-    refused(
+    assert_rejected(
         "a.yaml",
         "apiVersion: v1\nkind: Pod\nmetadata: {}\nspec: {containers: [{image: x}]}\n",
         "\"name\" is missing",
@@ -176,8 +188,8 @@ fn unrendered_sources_are_identified_in_the_error() {
 #[test]
 fn templates_in_string_data_are_accepted() {
     let alerts = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  rules: |\n    {{ template \"slack\" . }} {{ $labels.pod }}\n---\n";
-    runs(&(alerts.to_owned() + &deployment("web", 1, "")), "web: w1\n");
-    refused("a.yaml", alerts, "there is nothing to run in this file");
+    assert_placement(&(alerts.to_owned() + &deployment("web", 1, "")), "web: w1\n");
+    assert_rejected("a.yaml", alerts, "there is nothing to run in this file");
 }
 
 #[test]
@@ -192,10 +204,10 @@ fn objects_are_found_wherever_a_file_has_them() {
         format!("---\n# nothing\n---\n---\n{pod}\n---\n"),
         format!("apiVersion: v1\nkind: List\nitems:\n- kind: List\n  items:\n  - {pod}\n- null\n"),
     ] {
-        runs(&text, "a: w1\n");
+        assert_placement(&text, "a: w1\n");
     }
     let template = "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: {name: t}\nparameters:\n- {name: NAME, value: shop}\n- {name: PODS, value: '2'}\n- {name: KEY, generate: expression}\nobjects:\n- apiVersion: apps.openshift.io/v1\n  kind: DeploymentConfig\n  metadata: {name: '${NAME}-web'}\n  spec: {replicas: '${{PODS}}', strategy: {type: Rolling}, template: {spec: {containers: [{image: '${NAME}:${KEY}'}]}}}\n";
-    runs(template, "shop-web: w1 w2\n");
+    assert_placement(template, "shop-web: w1 w2\n");
 }
 
 #[test]
@@ -204,7 +216,7 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
     let manifest = |version: &str, kind: &str, spec: &str| {
         format!("apiVersion: {version}\nkind: {kind}\nmetadata: {{name: a}}\nspec:\n{spec}\n")
     };
-    runs(
+    assert_placement(
         &manifest(
             "argoproj.io/v1alpha1",
             "Rollout",
@@ -212,13 +224,16 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
         ),
         "a: w1 w2\n",
     );
-    runs(&manifest("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")), "a: w1 w2\n");
+    assert_placement(
+        &manifest("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")),
+        "a: w1 w2\n",
+    );
     let scaled = "  template:\n    metadata: {annotations: {autoscaling.knative.dev/min-scale: '2'}}\n    spec: {containerConcurrency: 5, containers: [{image: x}]}";
-    runs(&manifest("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
+    assert_placement(&manifest("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
     let tasks = format!(
         "  minAvailable: 3\n  schedulerName: volcano\n  tasks:\n  - {{name: ps, replicas: 1, {template}}}\n  - {{name: worker, replicas: 2, {template}}}"
     );
-    notes(
+    assert_placement_and_note(
         &manifest("batch.volcano.sh/v1alpha1", "Job", &tasks),
         "a-ps: done\na-worker: done done\n",
         "the Volcano job a start one by one",
@@ -226,13 +241,17 @@ fn third_party_kinds_run_like_their_built_in_equivalents() {
     let roles = format!(
         "  pytorchReplicaSpecs:\n    Master: {{replicas: 1, {template}}}\n    Worker: {{replicas: 2, {template}}}"
     );
-    runs(&manifest("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
+    assert_placement(&manifest("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
     let jobs = "  replicatedJobs:\n  - {name: work, replicas: 2, template: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}";
-    runs(&manifest("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
+    assert_placement(&manifest("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
     let schedule = "  schedule: '*/5 * * * *'\n  jobTemplate: {spec: {template: {spec: {restartPolicy: OnFailure, containers: [{image: x}]}}}}";
-    notes(&manifest("batch/v1", "CronJob", schedule), "a: done\n", "the CronJob a runs once, when the run begins");
-    runs(&manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
-    notes(
+    assert_placement_and_note(
+        &manifest("batch/v1", "CronJob", schedule),
+        "a: done\n",
+        "the CronJob a runs once, when the run begins",
+    );
+    assert_placement(&manifest("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
+    assert_placement_and_note(
         &(manifest("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
         "web: w1\n",
         "not used: the kind Shop",
@@ -245,16 +264,20 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
         format!("apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n")
     };
     let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
-    notes(&manifest("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
-    notes(&manifest("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
-    notes(&manifest("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")), "a: \n", "a is suspended");
+    assert_placement_and_note(&manifest("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
+    assert_placement_and_note(&manifest("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
+    assert_placement_and_note(
+        &manifest("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")),
+        "a: \n",
+        "a is suspended",
+    );
     let roles = format!("runPolicy: {{suspend: true}}, tfReplicaSpecs: {{Worker: {{{pod}}}}}");
-    notes(&manifest("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
+    assert_placement_and_note(&manifest("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
     // A JobSet supplies the restart policy that a plain Job must specify.
     let without_policy = pod.replace("restartPolicy: Never, ", "");
     let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{without_policy}}}}}}}]");
-    runs(&manifest("JobSet", &jobs), "a-b: done\n");
-    notes(&manifest("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
+    assert_placement(&manifest("JobSet", &jobs), "a-b: done\n");
+    assert_placement_and_note(&manifest("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
     let error = open("k.yaml", manifest("Job", &without_policy).as_bytes()).unwrap_err();
     assert!(error.message.starts_with("\"restartPolicy\" is missing"), "{error}");
 }
@@ -262,22 +285,23 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
 #[test]
 fn a_surge_may_be_more_than_all_pods() {
     let text = "kind: Deployment\nmetadata: {name: a}\nspec:\n  strategy: {rollingUpdate: {maxSurge: 300%}}\n  template: {spec: {containers: [{image: x}]}}\n";
-    notes(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
+    assert_placement_and_note(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
     assert_eq!(read(text).scenario.services[0].update.bounds(4), (4, 1));
 }
 
 #[test]
 fn null_fields_count_as_absent() {
     let text = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, labels: null, namespace: ''}\nspec:\n  replicas: null\n  strategy: {}\n  template:\n    metadata: {creationTimestamp: null}\n    spec: {nodeSelector: null, affinity: {}, tolerations: null, initContainers: null, volumes: null, containers: [{name: a, image: x, resources: {requests: null, limits: {cpu: null}}, env: null, readinessProbe: null}]}\nstatus: {}\n";
-    runs(text, "a: w1\n");
+    assert_placement(text, "a: w1\n");
     let generated = "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-}\nspec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n";
-    runs(generated, "migrate: done\n");
+    assert_placement(generated, "migrate: done\n");
 }
 
 #[test]
 fn a_limit_range_supplies_default_requests() {
     let range = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: r}\nspec:\n  limits:\n  - {type: Pod, max: {cpu: '8'}}\n  - {type: Container, default: {cpu: 500m}, defaultRequest: {cpu: 100m}, max: {memory: 1Gi}}\n---\n";
-    let explicit = deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
+    let explicit =
+        deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
     let elsewhere = deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
     let scenario = read(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
     let amounts = |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
@@ -293,10 +317,22 @@ fn an_autoscaler_sets_the_minimum_replicas() {
             "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{kind: Deployment, name: {target}}}, minReplicas: 3, maxReplicas: 5}}\n---\n"
         )
     };
-    notes(&(scaler("web") + &deployment("web", 1, "")), "web: w1 w2 w3\n", "the replicas of web stay at 3");
-    runs(&(scaler("web") + &deployment("web", 0, "")), "web: \n");
-    notes(&(scaler("web") + &deployment("web", 3, "")), "web: w1 w2 w3\n", "a `workload` and `autoscale`");
-    notes(&(scaler("other") + &deployment("web", 1, "")), "web: w1\n", "h is not simulated: other, which it scales");
+    assert_placement_and_note(
+        &(scaler("web") + &deployment("web", 1, "")),
+        "web: w1 w2 w3\n",
+        "the replicas of web stay at 3",
+    );
+    assert_placement(&(scaler("web") + &deployment("web", 0, "")), "web: \n");
+    assert_placement_and_note(
+        &(scaler("web") + &deployment("web", 3, "")),
+        "web: w1 w2 w3\n",
+        "a `workload` and `autoscale`",
+    );
+    assert_placement_and_note(
+        &(scaler("other") + &deployment("web", 1, "")),
+        "web: w1\n",
+        "h is not simulated: other, which it scales",
+    );
 }
 
 #[test]
@@ -372,14 +408,26 @@ fn selectors_respect_namespaces() {
         )
     };
     let single_node = node("only", "");
-    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity("")) + &single_node), "a: only\nb: only\n");
-    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaces: [one]")) + &single_node), "a: only\nb: -\n");
-    runs(&(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaceSelector: {}")) + &single_node), "a: only\nb: -\n");
-    runs(&(manifest("a", "one", "") + &manifest("a", "two", "") + &single_node), "a: only\na (two): only\n");
+    assert_placement(
+        &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity("")) + &single_node),
+        "a: only\nb: only\n",
+    );
+    assert_placement(
+        &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaces: [one]")) + &single_node),
+        "a: only\nb: -\n",
+    );
+    assert_placement(
+        &(manifest("a", "one", "") + &manifest("b", "two", &anti_affinity(", namespaceSelector: {}")) + &single_node),
+        "a: only\nb: -\n",
+    );
+    assert_placement(
+        &(manifest("a", "one", "") + &manifest("a", "two", "") + &single_node),
+        "a: only\na (two): only\n",
+    );
 }
 
 /// Returns a List item like those of `kubectl get -o yaml`. `owner` is `"Kind name"` or empty, and `rest` holds the spec and status.
-/*>>list_item*/ fn owned(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
+fn list_item(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
     let owner = match owner.split_once(' ') {
         Some((kind, name)) => format!(", ownerReferences: [{{kind: {kind}, name: {name}, controller: true}}]"),
         None => String::new(),
@@ -391,7 +439,7 @@ fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String
     let rest = format!(
         "  spec: {{nodeName: {node}, containers: [{{image: x, resources: {{requests: {{cpu: '1'}}}}}}]}}\n  status: {{phase: {phase}}}"
     );
-    owned("Pod", name, labels, owner, &rest.replace("nodeName: ,", "nodeName: null,"))
+    list_item("Pod", name, labels, owner, &rest.replace("nodeName: ,", "nodeName: null,"))
 }
 
 fn list(items: &[String]) -> String {
@@ -399,7 +447,7 @@ fn list(items: &[String]) -> String {
 }
 
 fn machine(name: &str) -> String {
-    owned("Node", name, "", "", "  status: {allocatable: {cpu: '4', memory: 8Gi}}")
+    list_item("Node", name, "", "", "  status: {allocatable: {cpu: '4', memory: 8Gi}}")
 }
 
 #[test]
@@ -408,19 +456,19 @@ fn owners_and_what_they_own_are_one_service() {
     let items = [
         machine("a"),
         machine("b"),
-        owned("Deployment", "web", "", "", &format!("  spec: {{replicas: 2, {template}}}")),
-        owned("ReplicaSet", "web-1", "", "Deployment web", &format!("  spec: {{replicas: 0, {template}}}")),
-        owned("ReplicaSet", "web-2", "", "Deployment web", &format!("  spec: {{replicas: 2, {template}}}")),
+        list_item("Deployment", "web", "", "", &format!("  spec: {{replicas: 2, {template}}}")),
+        list_item("ReplicaSet", "web-1", "", "Deployment web", &format!("  spec: {{replicas: 0, {template}}}")),
+        list_item("ReplicaSet", "web-2", "", "Deployment web", &format!("  spec: {{replicas: 2, {template}}}")),
         pod("web-2-x", "", "ReplicaSet web-2", "b", "Running"),
         pod("web-2-y", "", "ReplicaSet web-2", "b", "Running"),
-        owned(
+        list_item(
             "CronJob",
             "backup",
             "",
             "",
             "  spec: {schedule: '* * * * *', jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}",
         ),
-        owned(
+        list_item(
             "Job",
             "backup-1",
             "",
@@ -456,8 +504,11 @@ fn pods_without_their_controllers_are_grouped_by_owner() {
         pod("old", "", "Job old", "n1", "Failed"),
     ];
     let scenario = read(&list(&items)).scenario;
-    let placed: Vec<_> =
-        scenario.services.iter().map(|spec| (spec.name.as_str(), spec.kind, spec.replicas, spec.placed_on.join(" "))).collect();
+    let placed: Vec<_> = scenario
+        .services
+        .iter()
+        .map(|spec| (spec.name.as_str(), spec.kind, spec.replicas, spec.placed_on.join(" ")))
+        .collect();
     let service = ServiceKind::Service;
     let daemon = ServiceKind::Daemon;
     let expected = [
@@ -488,7 +539,7 @@ fn a_large_cluster_is_read_as_a_small_one() {
     assert_eq!(scenario.nodes.len(), 7);
     assert_eq!(scenario.services[0].requests.cpu, Some(0.1));
     let invalid = pod(0, "100x") + &pods;
-    refused("k.yaml", &list(&invalid), "line 27, column 16");
+    assert_rejected("k.yaml", &list(&invalid), "line 27, column 16");
 }
 
 /// Replacement happens after 50 s without a heartbeat plus the default toleration of 300 s.
@@ -497,7 +548,7 @@ fn pods_of_a_lost_node_are_replaced_in_time() {
     let scenario = read(&deployment("web", 3, "")).scenario;
     let ready = |until: &str| {
         let overrides = [("script", "[{at: 60s, crash: w1}]"), ("until", until)];
-        end(&scenario.with(&overrides).unwrap()).services[0].ready
+        run_to_end(&scenario.with(&overrides).unwrap()).services[0].ready
     };
     assert_eq!([ready("300s"), ready("500s")], [2, 3]);
 }
@@ -516,7 +567,7 @@ fn a_class_that_never_preempts_waits() {
             + &large(deployment("high", 0, "priorityClassName: high, "))
             + &node("only", "");
         let script = "[{at: 60s, scale: {service: high, replicas: 1}}]";
-        told(&read(&text).scenario.with(&[("script", script)]).unwrap())
+        final_placement(&read(&text).scenario.with(&[("script", script)]).unwrap())
     };
     assert_eq!(run("Never"), "low: only\nhigh: -\n");
     assert_eq!(run("PreemptLowerPriority"), "low: -\nhigh: only\n");
@@ -525,20 +576,20 @@ fn a_class_that_never_preempts_waits() {
 #[test]
 fn pod_capacity_and_cordons_are_respected() {
     let three_nodes = node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
-    runs(&(deployment("web", 3, "") + &three_nodes), "web: a b c\n");
+    assert_placement(&(deployment("web", 3, "") + &three_nodes), "web: a b c\n");
     let small_node = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
-    runs(&(deployment("web", 3, "") + &small_node), "web: - a a\n");
+    assert_placement(&(deployment("web", 3, "") + &small_node), "web: - a a\n");
     let agent = "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {metadata: {labels: {service: monitoring}}, spec: {containers: [{image: x}]}}}\n---\n";
-    runs(&(agent.to_owned() + &three_nodes), "agent: a b c\n");
+    assert_placement(&(agent.to_owned() + &three_nodes), "agent: a b c\n");
     let cordoned = three_nodes.replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
-    runs(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
+    assert_placement(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
 }
 
 /// An image pinned by its digest can have a name of more than 100 characters.
 #[test]
 fn images_may_have_long_names() {
     let image = format!("registry.example.org/{}/web:v1@sha256:{}", "team".repeat(20), "0123456789abcdef".repeat(4));
-    runs(&deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")), "web: w1\n");
+    assert_placement(&deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")), "web: w1\n");
 }
 
 /// A pod is ready when its readiness probe has passed; a liveness probe delays nothing.
@@ -546,7 +597,7 @@ fn images_may_have_long_names() {
 fn readiness_probes_delay_readiness_and_liveness_probes_do_not() {
     let time = |probe: &str| {
         let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
-        end(&read(&text).scenario).services[0].time_to_ready.unwrap()
+        run_to_end(&read(&text).scenario).services[0].time_to_ready.unwrap()
     };
     let late = time("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 3}");
     assert!((180.0..190.0).contains(&late), "{late}");

@@ -133,7 +133,7 @@ fn jobs_that_are_submitted_together_keep_their_order() {
 }
 
 /// Compresses `text` with gzip, with a file name in the header.
-/*>>gzip*/ fn packed(text: &str) -> Vec<u8> {
+fn gzip(text: &str) -> Vec<u8> {
     let mut file = flate2::GzBuilder::new().filename("log.swf").write(Vec::new(), flate2::Compression::default());
     std::io::Write::write_all(&mut file, text.as_bytes()).unwrap();
     file.finish().unwrap()
@@ -143,15 +143,15 @@ fn jobs_that_are_submitted_together_keep_their_order() {
 fn gzipped_logs_are_read_and_corruption_is_reported() {
     let line = |id: usize| format!("{id} {id} -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n");
     let text: String = (1..=5_000).map(line).collect();
-    let file = packed(&text);
+    let file = gzip(&text);
     assert!(file.len() * 5 < text.len());
     let imported = open("log.swf.gz", &file).unwrap();
     assert_eq!(imported.scenario.workload[0].tasks.len(), 5_000);
     // Two gzip members, followed by tape padding.
-    let twice = [&file[..], &packed(&line(9_999)), &[0; 512]].concat();
+    let twice = [&file[..], &gzip(&line(9_999)), &[0; 512]].concat();
     assert_eq!(open("log", &twice).unwrap().scenario.workload[0].tasks.len(), 5_001);
     let scenario = "version: 1\nnodes: [{cpu: 3}]\n";
-    assert_eq!(open("s.yaml.gz", &packed(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
+    assert_eq!(open("s.yaml.gz", &gzip(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
     let error_for = |file: &[u8]| open("log.swf.gz", file).unwrap_err().to_string();
     let damaged = |offset: usize, change: fn(u8) -> u8| {
         let mut damaged = file.clone();

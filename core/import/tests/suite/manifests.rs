@@ -18,14 +18,14 @@ fn read(name: &str, text: &str) -> Imported {
 }
 
 #[track_caller]
-/*>>assert_error*/ fn wrong(name: &str, text: &str, expected: &str) {
+fn assert_error(name: &str, text: &str, expected: &str) {
     match open(name, text.as_bytes()) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }
 
-/*>>run_to_end*/ pub fn end(scenario: &Scenario) -> View {
+pub fn run_to_end(scenario: &Scenario) -> View {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     world.view()
@@ -121,7 +121,7 @@ fn a_compose_file_becomes_services() {
     }
     assert!(!ignored.iter().any(|line| line.contains("x-defaults")), "{ignored:?}");
     assert!(scenario.notes.len() >= ignored.len());
-    let view = end(&scenario.with(&[("nodes.0.labels", "{zone: a}")]).unwrap());
+    let view = run_to_end(&scenario.with(&[("nodes.0.labels", "{zone: a}")]).unwrap());
     assert_eq!(
         view.services.iter().map(|service| (service.ready, service.completed)).collect::<Vec<_>>(),
         [(3, 0), (1, 0), (1, 0), (0, 1), (0, 0)]
@@ -161,64 +161,66 @@ fn a_service_may_extend_another() {
 #[test]
 fn an_invalid_compose_file_is_rejected_with_its_position() {
     let compose_with = |rest: &str| format!("services:\n  web:\n    image: nginx\n{rest}");
-    wrong("compose.yaml", "services: {}\n", "there are no services in this file");
-    wrong(
+    assert_error("compose.yaml", "services: {}\n", "there are no services in this file");
+    assert_error(
         "compose.yaml",
         &compose_with("    depends_on: [dbb]\n  database: {image: x}\n"),
         "line 4, column 18, services.web.depends_on.0: there is no service \"dbb\": they are database, web",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    depends_on: {web: {condition: service_helthy}}\n"),
         "line 4, column 35, services.web.depends_on.web.condition: \"service_helthy\" is not known: expected one of \
          service_started, service_healthy, service_completed_successfully (did you mean \"service_healthy\"?)",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
-        &compose_with("    depends_on: {db: {condition: service_healthy}}\n  db: {image: x, healthcheck: {disable: true}}\n"),
+        &compose_with(
+            "    depends_on: {db: {condition: service_healthy}}\n  db: {image: x, healthcheck: {disable: true}}\n",
+        ),
         "line 4, column 22, services.web.depends_on.db: the healthcheck of db is disabled, so it never becomes healthy",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    extends: a\n  a: {extends: {service: b}}\n  b: {extends: a}\n"),
         "line 6, column 16, services.web.extends: services extend each other: a → b → a",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    extends: {service: dbb}\n  dbs: {image: x}\n"),
         "line 4, column 14, services.web.extends: there is no service \"dbb\" (did you mean \"dbs\"?)",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    depends_on: [db]\n  db: {image: x, depends_on: [web]}\n"),
         "line 4, column 17, services.web.depends_on: services wait for each other: web → db → web",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    healthcheck: {interval: 30}\n"),
         "line 4, column 29, services.web.healthcheck.interval: 30 where a length of time such as 1m30s or 500ms was expected",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    deploy: {resources: {limits: {memory: 5Q}}}\n"),
         "line 4, column 43, services.web.deploy.resources.limits.memory: there is no unit \"q\": expected one of b, k, m, g, t",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         &compose_with("    deploy: {replicas: -1}\n"),
         "line 4, column 24, services.web.deploy.replicas: -1 where a whole number from 0 to 5000 was expected",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         "services:\n  web:\n    ports: []\n",
         "line 3, column 5, services.web: this service has neither an image nor a build",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         "services:\n  web: nginx\n",
         "line 2, column 8, services.web: the text \"nginx\" where a map of a service's settings was expected",
     );
-    wrong("compose.yaml", "services: [a]\n", "line 1, column 11, services: a list where a map was expected");
+    assert_error("compose.yaml", "services: [a]\n", "line 1, column 11, services: a list where a map was expected");
 }
 
 const MANIFEST: &str = "
@@ -359,23 +361,23 @@ fn pod(container: &str, spec: &str) -> String {
 
 #[test]
 fn an_invalid_manifest_is_rejected_with_its_position() {
-    wrong(
+    assert_error(
         "k.yaml",
         &pod(", resources: {requests: {cpu: 100x}}", ""),
         "line 6, column 44, spec.containers.0.resources.requests.cpu: \"100x\" is not a quantity: there is no suffix \"x\": \
          expected one of n, u, m, k, M, G, T, P, E, Ki, Mi, Gi, Ti, Pi, Ei, or an exponent such as e3",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &pod(", resources: {requests: {memory: -1Gi}}", ""),
         "line 6, column 47, spec.containers.0.resources.requests.memory: -1Gi is negative: expected 0 or more",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &pod(", resources: {requests: {cpu: 2}, limits: {cpu: 1}}", ""),
         "line 6, column 44, spec.containers.0.resources.requests.cpu: 2 is more than its limit of 1",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &pod(
             "",
@@ -384,23 +386,23 @@ fn an_invalid_manifest_is_rejected_with_its_position() {
         "line 7, column 118, spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExe....nodeSelectorTerms.0.\
          matchExpressions.0.values: expected at least one value",
     );
-    wrong("k.yaml", "kind: Pod\nmetadata: {name: a}\n", "line 1, column 1: \"spec\" is missing");
-    wrong(
+    assert_error("k.yaml", "kind: Pod\nmetadata: {name: a}\n", "line 1, column 1: \"spec\" is missing");
+    assert_error(
         "k.yaml",
         "kind: Pod\nmetadata: {}\nspec: {containers: [{image: x}]}\n",
         "line 1, column 1, metadata: \"name\" is missing",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: []}\n",
         "line 4, column 7, spec.containers: a pod has at least one container",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         "kind: ConfigMap\n",
         "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or Job, found ConfigMap",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &format!(
             "{}---\nkind: Deployment\nmetadata: {{name: b}}\nspec: {{replicas: many, template: {{spec: {{containers: [{{}}]}}}}}}\n",
@@ -408,7 +410,7 @@ fn an_invalid_manifest_is_rejected_with_its_position() {
         ),
         "line 10, column 18, document 2.spec.replicas: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &format!(
             "{}---\nkind: PodDisruptionBudget\nmetadata: {{name: b}}\nspec: {{minAvailable: 1, maxUnavailable: 1}}\n",
@@ -421,17 +423,17 @@ fn an_invalid_manifest_is_rejected_with_its_position() {
 /// An error found by validating the whole scenario is located at the object that it concerns.
 #[test]
 fn validation_errors_point_to_their_object() {
-    wrong(
+    assert_error(
         "k.yaml",
         &format!("kind: ConfigMap\n---\n{}", pod(", resources: {requests: {cpu: 1e9}}", "")),
         "line 3, column 1, Pod a.requests.cpu: 1000000000 is out of range: expected 0 to 4000000",
     );
-    wrong(
+    assert_error(
         "k.yaml",
         &format!("kind: Node\nmetadata: {{name: n}}\nstatus: {{allocatable: {{cpu: 0}}}}\n---\n{}", pod("", "")),
         "line 1, column 1, Node n.cpu: 0 is out of range: expected 0.001 to 4000000",
     );
-    wrong(
+    assert_error(
         "compose.yaml",
         "services:\n  a:\n    image: x\n    depends_on: [b]\n  b: {image: x, depends_on: {c: {condition: service_healthy}}}\n  c: {image: x, depends_on: [a]}\n",
         "line 4, column 17, services.a.depends_on: services wait for each other: a → b → c → a",
@@ -457,7 +459,7 @@ fn many_edges_and_long_chains_parse_quickly() {
 fn an_unschedulable_pod_stays_pending_with_a_reason() {
     let huge = read("k.yaml", &pod(", resources: {requests: {cpu: 900}}", "")).scenario;
     let small = huge.with(&[("nodes", "[{cpu: 2, count: 3, memory: 100}]")]).unwrap();
-    let view = end(&small);
+    let view = run_to_end(&small);
     assert_eq!(view.containers[0].ruled_out.len(), 1);
     assert_eq!(view.containers[0].ruled_out[0].1, 3, "too small, all three");
     let nowhere = read(
@@ -467,7 +469,7 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
             "  nodeSelector: {zone: a}\n  affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: NotIn, values: [a]}]}]}}}\n",
         ),
     );
-    let view = end(&nowhere.scenario);
+    let view = run_to_end(&nowhere.scenario);
     assert_eq!(view.container_tally.pending, 1);
     assert_eq!(view.containers[0].ruled_out[0].1, 3);
 }
@@ -491,7 +493,7 @@ fn a_missing_selector_selects_nothing() {
     let Imported { scenario, ignored } = read("k.yaml", &text);
     let has_budget: Vec<_> = scenario.services.iter().map(|service| service.budget.is_some()).collect();
     assert_eq!(has_budget, [true, false, true]);
-    assert_eq!(end(&scenario).services[2].ready, 2, "both on the one node");
+    assert_eq!(run_to_end(&scenario).services[2].ready, 2, "both on the one node");
     assert!(ignored.iter().any(|line| line.contains("the budget none selects no pods")), "{ignored:?}");
 }
 
@@ -502,7 +504,7 @@ fn a_budget_that_cannot_be_met_blocks_the_drain() {
     let scenario = read("k.yaml", text).scenario;
     let drained =
         scenario.with(&[("script", "[{at: 20s, drain: w1}, {at: 20s, drain: w2}, {at: 20s, drain: w3}]")]).unwrap();
-    let view = end(&drained);
+    let view = run_to_end(&drained);
     assert_eq!(view.container_tally.ready, 2);
     assert_eq!(view.container_tally.blocked, 2);
     assert_eq!(view.container_tally.evicted, 0);
@@ -565,11 +567,11 @@ fn a_workflow_becomes_a_graph_of_tasks() {
     assert_eq!(tasks[0].output, 2.0);
     assert_eq!(scenario.nodes[0].name.as_deref(), Some("m1"));
     assert_eq!(scenario.nodes[0].cpu, 8.0);
-    assert_eq!(end(&scenario).metrics.makespan, 6.5, "a, then c, then d");
+    assert_eq!(run_to_end(&scenario).metrics.makespan, 6.5, "a, then c, then d");
     let old = r#"{"name": "o", "workflow": {"jobs": [{"name": "a", "runtime": 3, "parents": [], "files": [{"link": "output", "name": "f", "size": 1000000}]}, {"name": "b", "runtime": 1, "parents": ["a"]}], "machines": []}}"#;
     let scenario = read("o.json", old).scenario;
     assert_eq!(scenario.workload[0].tasks[0].output, 1.0);
-    assert_eq!(end(&scenario).metrics.makespan, 4.0);
+    assert_eq!(run_to_end(&scenario).metrics.makespan, 4.0);
     let named = r#"{"name": "n", "workflow": {"tasks": [{"name": "first", "id": "1", "runtimeInSeconds": 3}, {"name": "second", "id": "2", "runtimeInSeconds": 1, "parents": ["first"]}]}}"#;
     assert_eq!(read("n.json", named).scenario.workload[0].tasks[1].after, ["1"], "by its name, which is its only");
 }
@@ -577,27 +579,30 @@ fn a_workflow_becomes_a_graph_of_tasks() {
 #[test]
 fn a_bad_workflow_is_refused() {
     let replaced = |from: &str, to: &str| WORKFLOW.replace(from, to);
-    wrong(
+    assert_error(
         "w.json",
         &replaced("[\"b\", \"c\"]", "[\"z\"]"),
         "line 1, column 51, workflow: \"a\" names \"z\", which is not a task",
     );
-    wrong(
+    assert_error(
         "w.json",
-        &replaced("\"parents\": [], \"children\": [\"b\", \"c\"]", "\"parents\": [\"d\"], \"children\": [\"b\", \"c\"]"),
+        &replaced(
+            "\"parents\": [], \"children\": [\"b\", \"c\"]",
+            "\"parents\": [\"d\"], \"children\": [\"b\", \"c\"]",
+        ),
         "a.after: tasks wait for each other: a after d after b after a",
     );
-    wrong(
+    assert_error(
         "w.json",
         &replaced("\"runtimeInSeconds\": 1.5", "\"runtimeInSeconds\": -1"),
         "line 9, column 47, workflow.execution.tasks.0.runtimeInSeconds: -1 where a number from 0 up was expected",
     );
-    wrong(
+    assert_error(
         "w.json",
         "{\"workflow\": {\"specification\": {\"tasks\": []}}}",
         "line 1, column 14, workflow: there are no tasks in this workflow",
     );
-    wrong("w.json", "{\"workflow\": {}}", "line 1, column 14, workflow: \"jobs\" is missing");
+    assert_error("w.json", "{\"workflow\": {}}", "line 1, column 14, workflow: \"jobs\" is missing");
 }
 
 const GRAPH: &str = r#"
@@ -635,28 +640,32 @@ fn a_graph_becomes_tasks() {
         "docs manual 500ms [compile_a]",
     ];
     assert_eq!(summaries, expected);
-    assert_eq!(end(&scenario).tally.completed, 7);
+    assert_eq!(run_to_end(&scenario).tally.completed, 7);
     assert_eq!(read("x", GRAPH).scenario.workload.len(), 2, "known by its content too");
 }
 
 #[test]
 fn an_invalid_graph_is_rejected_with_its_position() {
-    wrong("g.dot", "graph { a -- b }", "this graph is undirected: expected digraph, with arrows ->");
-    wrong("g.dot", "digraph { a -- b }", "line 1, column 13: -- where an arrow -> was expected");
-    wrong("g.dot", "digraph {\n a -> }", "line 2, column 7: } where a vertex was expected");
-    wrong("g.dot", "digraph { a -> b", "the file ends where a vertex, an arrow or } was expected");
-    wrong(
+    assert_error("g.dot", "graph { a -- b }", "this graph is undirected: expected digraph, with arrows ->");
+    assert_error("g.dot", "digraph { a -- b }", "line 1, column 13: -- where an arrow -> was expected");
+    assert_error("g.dot", "digraph {\n a -> }", "line 2, column 7: } where a vertex was expected");
+    assert_error("g.dot", "digraph { a -> b", "the file ends where a vertex, an arrow or } was expected");
+    assert_error(
         "g.dot",
         "digraph { a [work=fast] }",
         "line 1, column 19: \"fast\" is not a time: expected a number of seconds from 0 up, or one with a unit such as 250us, 10ms, 1.5s, 2m, 1h, 3d",
     );
-    wrong(
+    assert_error(
         "g.dot",
         "digraph { a [work=500ms] }",
         "line 1, column 19: \"500ms\" is neither a name nor a number: put it in quotes",
     );
-    wrong("g.dot", "digraph { a \"b }", "line 1, column 13: unterminated string");
-    wrong("g.dot", "digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
-    wrong("g.dot", "digraph {}", "there are no vertices in this graph");
-    wrong("g.dot", "digraph { a } digraph { b }", "line 1, column 15: something follows the graph: expected one only");
+    assert_error("g.dot", "digraph { a \"b }", "line 1, column 13: unterminated string");
+    assert_error("g.dot", "digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
+    assert_error("g.dot", "digraph {}", "there are no vertices in this graph");
+    assert_error(
+        "g.dot",
+        "digraph { a } digraph { b }",
+        "line 1, column 15: something follows the graph: expected one only",
+    );
 }

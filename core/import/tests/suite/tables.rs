@@ -83,7 +83,7 @@ All times in ms,,,,\n";
 }
 
 #[track_caller]
-/*>>assert_error*/ fn wrong(text: &str, expected: &str) {
+fn assert_error(text: &str, expected: &str) {
     match table::read(text) {
         Ok(table) => panic!("this was taken: {table:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
@@ -97,29 +97,29 @@ fn a_missing_header_error_suggests_a_header() {
             "line 1, column 1: the header row is missing: put a line that names the columns above this one, such as\n{line}"
         )
     };
-    wrong("1,0,5\n2,1,3\n", &suggestion("name,arrival,length"));
-    wrong("P1;0;5;2\nP2;1;3;1\n", &suggestion("name;arrival;length;priority"));
-    wrong("0,5\n1,3\n", &suggestion("arrival,length"));
-    wrong("P1,5\nP2,3\n", &suggestion("name,length"));
-    wrong("P1,0,5,batch\nP2,1,3,web\n", &suggestion("name,arrival,length,class"));
+    assert_error("1,0,5\n2,1,3\n", &suggestion("name,arrival,length"));
+    assert_error("P1;0;5;2\nP2;1;3;1\n", &suggestion("name;arrival;length;priority"));
+    assert_error("0,5\n1,3\n", &suggestion("arrival,length"));
+    assert_error("P1,5\nP2,3\n", &suggestion("name,length"));
+    assert_error("P1,0,5,batch\nP2,1,3,web\n", &suggestion("name,arrival,length,class"));
     // The suggested header works.
     assert_eq!(read("name,arrival,length\n1,0,5\n2,1,3\n").0, ["1 0s 5s", "2 1s 3s"]);
 }
 
 #[test]
 fn a_cell_that_can_be_read_in_two_ways_is_refused() {
-    wrong(
+    assert_error(
         "name\tarrival\tburst\na\t0\t1,234\n",
         "line 2, column 3, length: \"1,234\" may be 1234 or 1.234: write it without the comma",
     );
     assert_eq!(read("name\tarrival\tburst\na\t0,5\t1,234\n").0, ["a 500ms 1.234s"]);
     assert_eq!(read("name\tarrival\tburst\na\t0.5\t1,234\n").0, ["a 500ms 1234s"]);
-    wrong(
+    assert_error(
         "name,arrival,burst\na,0,5,5\n",
         "line 2, column 4: 4 columns where the header has 3: put a cell with a comma in it in quotes, or semicolons between the \
          columns",
     );
-    wrong(
+    assert_error(
         "name,arrival,burst,prio\na,0,5,1.5\n",
         "line 2, column 4, priority: \"1.5\" where a whole number was expected",
     );

@@ -64,7 +64,7 @@ struct Tracer {
     sent: Vec<Sent>,
     /// The index in `sent` of each message that has a line. A duplicate shares the index of its original.
     by_serial: Vec<Option<usize>>,
-    /// Each group is one line, except that a request is sent once for each of its arrivals.
+    /// The lines of the trace, in groups. A group has one line, except that the line which sends a request is repeated for each time that the request arrives.
     lines: Vec<Vec<Line>>,
 }
 

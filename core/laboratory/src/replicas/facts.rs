@@ -14,7 +14,8 @@ impl Replicas {
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
-        condition.holds(self.violation.map(|(guarantee, _)| guarantee), |predicate| predicate.holds(self, self.last_events))
+        condition
+            .holds(self.violation.map(|(guarantee, _)| guarantee), |predicate| predicate.holds(self, self.last_events))
     }
 
     fn status(&self, name: &str) -> Option<Status> {

@@ -80,7 +80,9 @@ pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps:
         let before = states(&replicas);
         replicas.take_step(step);
         join_sentences(
-            [step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|description| !before.contains(description))),
+            [step.describe()]
+                .into_iter()
+                .chain(states(&replicas).into_iter().filter(|description| !before.contains(description))),
         )
     };
     steps.iter().map(line).collect()
@@ -174,7 +176,8 @@ impl Recorder<'_> {
     }
 
     fn answer(&mut self, matches: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
-        let (id, _, operation) = self.operations.iter_mut().find(|(_, request, operation)| matches(*request, operation))?;
+        let (id, _, operation) =
+            self.operations.iter_mut().find(|(_, request, operation)| matches(*request, operation))?;
         operation.outcome = outcome;
         operation.answered = Some(self.at);
         Some(*id)

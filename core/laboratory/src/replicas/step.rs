@@ -108,7 +108,8 @@ impl TryFrom<String> for Step {
 
     fn try_from(text: String) -> Result<Self, String> {
         let parse_index = |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
-        let number = |word: &str| parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)));
+        let number =
+            |word: &str| parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)));
         let node = |word: &str| {
             let index = word.strip_prefix('n').and_then(parse_index).filter(|index| usize::from(*index) < REPLICAS_MAX);
             index.map(ReplicaId).ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))

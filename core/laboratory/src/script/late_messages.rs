@@ -1,6 +1,6 @@
 //! Faults that hold messages between control nodes back for several election timeouts.
 
-use super::{STORMS_END, random_faults};
+use super::{DEFAULT_FAULTS_END, random_faults};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
@@ -20,7 +20,7 @@ pub(crate) fn faults_with_late_messages(scenario: &Scenario, seed: u64) -> Vec<S
     // A forced timeout is a clock that jumps, which no lease allows for.
     steps.retain(|step| !params.abilities().leases || !matches!(step.input, Input::Timeout(_)));
     let [_, timeout] = params.patience();
-    let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
+    let end = scenario.until.map_or(DEFAULT_FAULTS_END, |until| Time(until.0 / 2));
     let nodes = scenario.names().control;
     let mut rng = Rng::stream(seed, "late messages");
     for _ in 0..PERIODS_MAX {

@@ -40,15 +40,15 @@ impl Sim<'_> {
     }
 
     pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
-        self.last_ticket += 1;
-        self.calls.insert(self.last_ticket, Call { client, command, began: self.now, target, to });
-        self.schedule_after(self.store.clients.timeout, client, Event::Timeout(self.last_ticket));
-        self.send_call(self.last_ticket);
+        self.last_request_id += 1;
+        self.calls.insert(self.last_request_id, Call { client, command, began: self.now, target, to });
+        self.schedule_after(self.store.clients.timeout, client, Event::Timeout(self.last_request_id));
+        self.send_call(self.last_request_id);
     }
 
     pub fn send_call(&mut self, request_id: u64) {
         if let Some(Call { client, command, target, to, .. }) = self.calls.get(&request_id).cloned() {
-            self.send(client, to, Packet::ClientRequest { ticket: request_id, command, read_target: target });
+            self.send(client, to, Packet::ClientRequest { request_id, command, read_target: target });
         }
     }
 

@@ -18,8 +18,8 @@ const TRANSACTION_KEYS_MAX: usize = 8;
 const VALUE_MAX: u32 = 1_000_000_000;
 const ROUNDS_MAX: u32 = 25;
 const DURATION_MAX: Duration = Duration::from_secs(600);
-/*>>DURATION_RANGE*/ const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
-/*>>POSITIVE_DURATION_RANGE*/ const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
+const DURATION_RANGE: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
+const POSITIVE_DURATION_RANGE: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
 
 type Checked = Result<(), String>;
 
@@ -29,8 +29,8 @@ impl Store {
     /// # Errors
     /// Returns an error if a field is invalid, with the path of the first such field and what was expected.
     pub fn check(&self) -> Result<(), String> {
-        check_range("until", self.until, PERIODS)?;
-        check_range("staleness", self.staleness, PERIODS)?;
+        check_range("until", self.until, POSITIVE_DURATION_RANGE)?;
+        check_range("staleness", self.staleness, POSITIVE_DURATION_RANGE)?;
         check_distribution("network.latency", &self.network.latency)?;
         self.check_clients()?;
         if let Some(control) = &self.control {
@@ -45,7 +45,7 @@ impl Store {
             self.check_step(step, &participants, &mut written).map_err(|error| format!("script[{index}]{error}"))?;
         }
         require(
-            self.is_traceable() || !self.promised().needs_plain_operations(),
+            self.reads_identify_writes() || !self.promised().needs_single_key_operations(),
             "promise: expected linearizable, sequential or eventual with cas, transactions or version vectors",
         )
     }
@@ -58,7 +58,7 @@ impl Store {
         check_range("clients.keys.count", clients.keys.count, 1..=KEYS_MAX)?;
         check_range("clients.keys.skew", clients.keys.skew, 0.0..=10.0)?;
         check_range("clients.start", clients.start, Duration::ZERO..=self.until)?;
-        check_range("clients.timeout", clients.timeout, PERIODS)?;
+        check_range("clients.timeout", clients.timeout, POSITIVE_DURATION_RANGE)?;
         check_distribution("clients.think", &clients.think)
     }
 
@@ -75,13 +75,16 @@ impl Store {
         let clients = &self.lane_names()[..self.clients.count as usize];
         for (client, clock_offset) in &quorum.ahead {
             check_name("quorum.ahead", client, clients, &[])?;
-            check_range(&format!("quorum.ahead.{client}"), *clock_offset, LENGTHS)?;
+            check_range(&format!("quorum.ahead.{client}"), *clock_offset, DURATION_RANGE)?;
         }
         require(
             self.consistency == Level::Linearizable,
             "consistency: expected none with quorum, where r and w decide; promise says what is checked",
         )?;
-        require(self.is_plain(), "quorum: expected only reads and writes: cas and transactions need a log")
+        require(
+            self.has_only_reads_and_writes(),
+            "quorum: expected only reads and writes: cas and transactions need a log",
+        )
     }
 
     fn check_recipe(&self, recipe: &Recipe) -> Checked {
@@ -96,8 +99,8 @@ impl Store {
         } else {
             check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?
         }
-        check_range("recipe.ttl", recipe.ttl, PERIODS)?;
-        check_range("recipe.hold", recipe.hold, LENGTHS)
+        check_range("recipe.ttl", recipe.ttl, POSITIVE_DURATION_RANGE)?;
+        check_range("recipe.hold", recipe.hold, DURATION_RANGE)
     }
 
     /// Checks one script step. An error begins with the field's path within the step.
@@ -152,7 +155,7 @@ fn check_fault(step: &Step, participants: &[String]) -> Checked {
     for (path, name) in wildcard_targets {
         name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER, ALL]))?;
     }
-    slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, LENGTHS))?;
+    slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, DURATION_RANGE))?;
     let Some(groups) = &step.partition else { return Ok(()) };
     let are_groups = groups.len() >= 2 && groups.iter().all(|group| !group.is_empty());
     require(are_groups, ".partition: expected two or more groups of names")?;

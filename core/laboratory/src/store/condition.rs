@@ -50,10 +50,13 @@ impl Store {
         let mut conditions = vec![(Condition::Guarantee, any_violation())];
         match self.recipe.as_ref().map(|recipe| recipe.kind) {
             None => {
-                let levels =
-                    Level::ALL.into_iter().filter(|level| self.is_traceable() || !level.needs_plain_operations());
+                let levels = Level::ALL
+                    .into_iter()
+                    .filter(|level| self.reads_identify_writes() || !level.needs_single_key_operations());
                 conditions.extend(levels.map(|level| (Condition::Not(level), level.violation_text())));
-                conditions.extend(self.is_traceable().then(|| (Condition::Stale, text!("a read was stale", "读到了旧值"))));
+                conditions.extend(
+                    self.reads_identify_writes().then(|| (Condition::Stale, text!("a read was stale", "读到了旧值"))),
+                );
                 conditions.push((Condition::Lost, text!("a write was lost", "有写入丢失")));
             }
             Some(Kind::Lock) => conditions.extend([
@@ -96,7 +99,9 @@ impl Sim<'_> {
             Condition::Lost => !self.lost_writes().is_empty(),
             Condition::TimedOut => self.journal.timeouts > 0,
             Condition::Refused => self.journal.refused_writes > 0,
-            Condition::Violation(property) => self.journal.violations.iter().any(|violation| violation.promise == property),
+            Condition::Violation(property) => {
+                self.journal.violations.iter().any(|violation| violation.promise == property)
+            }
         }
     }
 

@@ -133,10 +133,18 @@ impl Sim<'_> {
     }
 
     fn partition(&mut self, groups: &[Vec<String>]) {
-        let members = groups.iter().enumerate().flat_map(|(group_index, group)| group.iter().map(move |name| (group_index, name)));
-        let grouped_lanes: Vec<_> = members.filter_map(|(group_index, name)| Some((group_index, self.lane(name)?))).collect();
+        let members = groups
+            .iter()
+            .enumerate()
+            .flat_map(|(group_index, group)| group.iter().map(move |name| (group_index, name)));
+        let grouped_lanes: Vec<_> =
+            members.filter_map(|(group_index, name)| Some((group_index, self.lane(name)?))).collect();
         for &(lane_group, lane) in &grouped_lanes {
-            let others: Vec<_> = grouped_lanes.iter().filter(|(group_index, _)| *group_index != lane_group).map(|(_, other)| *other).collect();
+            let others: Vec<_> = grouped_lanes
+                .iter()
+                .filter(|(group_index, _)| *group_index != lane_group)
+                .map(|(_, other)| *other)
+                .collect();
             others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
             let names: Vec<_> = others.iter().map(|other| self.lane_names[*other].as_str()).collect();
             let (en, zh) = (names.join(", "), names.join("、"));

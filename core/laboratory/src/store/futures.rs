@@ -24,14 +24,19 @@ impl Store {
         let (condition, _) = self.parse_condition(condition)?;
         let mut full_run = Sim::with_recording(self, seed);
         full_run.run_to(Time::NEVER);
-        let end = self.first_moment(seed, condition).unwrap_or(full_run.idle_since.unwrap_or(full_run.now)).0.max(INTERVALS);
+        let end = self
+            .first_hit_time(seed, condition)
+            .unwrap_or(full_run.idle_since.unwrap_or(full_run.now))
+            .0
+            .max(INTERVALS);
         let mut sim = Sim::new(self, seed);
         let mut sentences = full_run.sentences().into_iter().peekable();
         let mut curve = Vec::new();
         for interval in 0..=INTERVALS {
             let at = Time(end * interval / INTERVALS);
             sim.run_to(at);
-            let mut causes: Vec<_> = std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64)).collect();
+            let mut causes: Vec<_> =
+                std::iter::from_fn(|| sentences.next_if(|sentence| sentence.0 < at.0 as i64)).collect();
             // Prefer faults and violations to ordinary events, and later events to earlier ones.
             while causes.len() > CAUSES_MAX {
                 causes.remove(causes.iter().position(|(_, severity, _)| *severity == Severity::Plain).unwrap_or(0));

@@ -24,7 +24,7 @@ use switchyard_diagram::{Severity, text};
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(super) struct Proposal {
     /// The ID of the client request, or 0 for a command that the leader issued itself.
-    /*>>request_id*/ pub ticket: u64,
+    pub request_id: u64,
     pub at: Time,
     pub command: Command,
 }
@@ -90,7 +90,7 @@ impl Sim<'_> {
         let id = self.replica_id(lane);
         let fresh = Node::new(self.store);
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
-        let membership = Membership::of(ReplicaSet::first(nodes.into()));
+        let membership = Membership::from_voters(ReplicaSet::first(nodes.into()));
         let mut out = Outbox::without_notes();
         let mut replica = Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
         if let Some(mistake) = self.store.control.as_ref().and_then(|control| control.mistake()) {
@@ -214,7 +214,7 @@ impl Sim<'_> {
             match effect {
                 Effect::Persist(write) => Replica::write(&mut self.node_mut(lane).storage, write),
                 Effect::Send { to, message } => {
-                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_idle: is_background });
+                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_background });
                 }
                 Effect::Apply { first, entries } => {
                     for (offset, entry) in entries.iter().enumerate() {

@@ -81,7 +81,7 @@ impl Store {
     }
 
     /// Finds by bisection the time from which `condition` holds, or returns `None` if it does not hold at the end. The result is exact to a millisecond, unless the run is too long to repeat that often.
-    /*>>first_hit_time*/ pub(super) fn first_moment(&self, seed: u64, condition: Condition) -> Option<Time> {
+    pub(super) fn first_hit_time(&self, seed: u64, condition: Condition) -> Option<Time> {
         let run = |end| {
             let mut sim = Sim::new(self, seed);
             sim.run_to(end);
@@ -93,7 +93,11 @@ impl Store {
         let mut repeats = BISECTION_BUDGET / cost.max(1);
         while low + 1 < high && repeats > 0 {
             let middle = low.midpoint(high);
-            if run(Time(middle * 1_000)).is_some() { high = middle; } else { low = middle; }
+            if run(Time(middle * 1_000)).is_some() {
+                high = middle;
+            } else {
+                low = middle;
+            }
             repeats -= 1;
         }
         Some(Time(high * 1_000))
@@ -152,7 +156,7 @@ impl Store {
 
     fn storyboard(&self, seed: u64, condition: Condition, Text { en, zh }: &Text) -> Vec<Text> {
         let mut sim = Sim::with_recording(self, seed);
-        sim.run_to(self.first_moment(seed, condition).unwrap_or(Time::NEVER));
+        sim.run_to(self.first_hit_time(seed, condition).unwrap_or(Time::NEVER));
         let sentences = sim.sentences();
         let skipped = sentences.len().saturating_sub(STORYBOARD_MAX);
         let earlier = (skipped > 0)
@@ -165,8 +169,9 @@ impl Store {
             .iter()
             .filter(|recipe| recipe.releases_any())
             .map(|_| text!("The rule that is broken on purpose: release_any.", "被故意打破的规则：release_any。"));
-        let verdict =
-            join_sentences([text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(protocol_causes).chain(recipe_causes));
+        let verdict = join_sentences(
+            [text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(protocol_causes).chain(recipe_causes),
+        );
         earlier.into_iter().chain(events).chain(violation_text).chain([verdict]).collect()
     }
 }

@@ -17,7 +17,7 @@ pub(super) const DRAWN_MAX: usize = 4_000;
 pub(super) enum JournalDetail {
     #[default]
     History,
-    /*>>Diagram*/ Drawn,
+    Diagram,
 }
 
 #[derive(Clone, Default)]
@@ -57,7 +57,7 @@ impl Journal {
 
     /// Records a message that has not arrived yet. Returns its index, or `None` if it is not recorded.
     pub fn record_message(&mut self, (from, to): (usize, usize), sent: Time, label: &str) -> Option<usize> {
-        (self.detail == JournalDetail::Drawn && self.messages.len() < DRAWN_MAX).then(|| {
+        (self.detail == JournalDetail::Diagram && self.messages.len() < DRAWN_MAX).then(|| {
             self.messages.push(Message { from, to, sent: sent.0 as i64, arrived: None, label: label.to_owned() });
             self.messages.len() - 1
         })
@@ -71,7 +71,16 @@ impl Sim<'_> {
         let called = self.now.0 as i64;
         let outcome = Outcome::Unknown;
         let location = Place::default();
-        self.journal.operations.push(Operation { client, name, key, action, outcome, called, answered: None, place: location });
+        self.journal.operations.push(Operation {
+            client,
+            name,
+            key,
+            action,
+            outcome,
+            called,
+            answered: None,
+            place: location,
+        });
         self.journal.operations.len() - 1
     }
 
@@ -88,13 +97,13 @@ impl Sim<'_> {
     }
 
     pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
-        if self.journal.detail == JournalDetail::Drawn && self.journal.marks.len() < DRAWN_MAX {
+        if self.journal.detail == JournalDetail::Diagram && self.journal.marks.len() < DRAWN_MAX {
             self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: label(), tone: severity });
         }
     }
 
     pub fn span(&mut self, lane: usize, during: Range<Time>, severity: Severity, label: impl FnOnce() -> Text) {
-        if self.journal.detail == JournalDetail::Drawn && self.journal.spans.len() < DRAWN_MAX {
+        if self.journal.detail == JournalDetail::Diagram && self.journal.spans.len() < DRAWN_MAX {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
             self.journal.spans.push(Span { lane, from, to, text: label(), tone: severity });
@@ -124,8 +133,11 @@ impl Sim<'_> {
     pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let mut calls = Vec::new();
         let mut answers = Vec::new();
-        let entries =
-            self.journal.operations.iter().filter(|operation| !matches!(operation.action, Action::Acquire | Action::Release));
+        let entries = self
+            .journal
+            .operations
+            .iter()
+            .filter(|operation| !matches!(operation.action, Action::Acquire | Action::Release));
         for entry in entries {
             let name = &self.lane_names[entry.client];
             let call = format_call(entry);

@@ -78,7 +78,7 @@ impl Level {
     }
 
     /// Returns whether this level's checker supports only reads and writes of single keys.
-    pub(super) fn needs_plain_operations(self) -> bool {
+    pub(super) fn needs_single_key_operations(self) -> bool {
         !matches!(self, Self::Linearizable | Self::Sequential | Self::Eventual)
     }
 

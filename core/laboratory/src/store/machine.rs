@@ -112,7 +112,7 @@ impl Command {
     }
 
     /// Returns whether the command is periodic background traffic, which recordings omit.
-    /*>>is_background*/ pub fn is_idle(&self) -> bool {
+    pub fn is_background(&self) -> bool {
         matches!(self, Self::Tick | Self::RenewSession(_))
     }
 }
@@ -177,7 +177,8 @@ fn apply_to_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) ->
         answer
     };
     let next_revision = store.revision() + 1;
-    let watch = |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next_revision);
+    let watch =
+        |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next_revision);
     let lease = |session: &Session| session.id() as i64;
     let all_items = |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
     match command {

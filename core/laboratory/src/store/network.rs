@@ -51,22 +51,22 @@ pub(super) enum Packet {
     /// A message of the consensus protocol. It is background traffic if a heartbeat or a periodic command caused it.
     Peer {
         message: Message,
-        /*>>is_background*/ is_idle: bool,
+        is_background: bool,
     },
     ClientRequest {
-        /*>>request_id*/ ticket: u64,
+        request_id: u64,
         command: Command,
         read_target: ReadTarget,
     },
     Reply {
-        /*>>request_id*/ ticket: u64,
+        request_id: u64,
         reply: Reply,
-        /*>>is_background*/ is_idle: bool,
+        is_background: bool,
     },
     NotLeader {
-        /*>>request_id*/ ticket: u64,
+        request_id: u64,
         leader: Option<usize>,
-        /*>>is_background*/ is_idle: bool,
+        is_background: bool,
     },
     Notify,
     /// A write to the resource that a lock protects.
@@ -100,10 +100,12 @@ impl Packet {
         }
     }
 
-    /*>>is_background*/ fn is_idle(&self) -> bool {
+    fn is_background(&self) -> bool {
         match self {
-            Self::Peer { is_idle: is_background, .. } | Self::Reply { is_idle: is_background, .. } | Self::NotLeader { is_idle: is_background, .. } => *is_background,
-            Self::ClientRequest { command, .. } => command.is_idle(),
+            Self::Peer { is_background, .. }
+            | Self::Reply { is_background, .. }
+            | Self::NotLeader { is_background, .. } => *is_background,
+            Self::ClientRequest { command, .. } => command.is_background(),
             _ => false,
         }
     }
@@ -118,8 +120,11 @@ impl Sim<'_> {
         if link.is_cut && is_ordered {
             return link.backlog.push(packet);
         }
-        let message_index =
-            if packet.is_idle() { None } else { self.journal.record_message((from, to), self.now, packet.label()) };
+        let message_index = if packet.is_background() {
+            None
+        } else {
+            self.journal.record_message((from, to), self.now, packet.label())
+        };
         if link.is_cut {
             return;
         }
@@ -133,7 +138,7 @@ impl Sim<'_> {
 
     pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, message_index: Option<usize>, packet: Packet) {
         let label = packet.label();
-        let is_background = packet.is_idle();
+        let is_background = packet.is_background();
         let marks_before = self.journal.marks.len();
         match packet {
             Packet::Query { op, key } => self.on_query((from, to), op, &key),
@@ -148,19 +153,21 @@ impl Sim<'_> {
                 self.send(to, from, Packet::HandedOff { key, versions });
             }
             Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
-            Packet::Peer { message, is_idle: is_background } => self.on_peer_message((from, to), message, is_background),
-            Packet::ClientRequest { ticket: request_id, command, read_target } => {
+            Packet::Peer { message, is_background } => self.on_peer_message((from, to), message, is_background),
+            Packet::ClientRequest { request_id, command, read_target } => {
                 self.on_client_request((from, to), request_id, command, read_target)
             }
-            Packet::Reply { ticket: request_id, reply, .. } => self.on_reply(request_id, Some(reply)),
-            Packet::NotLeader { ticket: request_id, leader, .. } => self.on_not_leader(request_id, leader),
+            Packet::Reply { request_id, reply, .. } => self.on_reply(request_id, Some(reply)),
+            Packet::NotLeader { request_id, leader, .. } => self.on_not_leader(request_id, leader),
             Packet::Notify => self.on_notify(to),
             Packet::ResourceWrite { op, token } => self.on_resource_write((from, to), op, token),
             Packet::ResourceReply { op, is_accepted } => self.on_resource_reply(to, op, Some(is_accepted)),
         }
         // Draw a background message after all if it had a visible effect, as when a heartbeat announces a commit.
         let had_visible_effect = is_background && self.journal.marks.len() > marks_before;
-        if let Some(message_index) = if had_visible_effect { self.journal.record_message((from, to), sent, label) } else { message_index } {
+        if let Some(message_index) =
+            if had_visible_effect { self.journal.record_message((from, to), sent, label) } else { message_index }
+        {
             self.journal.messages[message_index].arrived = Some(self.now.0 as i64);
         }
     }

@@ -55,7 +55,7 @@ struct Round {
     /// The lanes that have answered in this phase.
     answered: BTreeSet<usize>,
     /// The versions that each replica returned, updated when the replica is repaired.
-    /*>>replies*/ found: Vec<(usize, Siblings)>,
+    replies: Vec<(usize, Siblings)>,
     newest: Siblings,
 }
 
@@ -119,7 +119,7 @@ impl<'a> Sim<'a> {
         self.work += (round.newest.len() + versions.len()) as u64;
         merge(&mut round.newest, &versions, quorum.versions);
         round.answered.insert(lane);
-        round.found.push((lane, versions));
+        round.replies.push((lane, versions));
         match round.value {
             _ if round.answered.len() < quorum.r as usize => {}
             _ if !is_open => self.repair(client, op),
@@ -241,11 +241,11 @@ impl<'a> Sim<'a> {
         if !self.quorum().read_repair {
             return;
         }
-        let Round { key, newest, found: replies, .. } = self.quorum_state.rounds[op].clone();
+        let Round { key, newest, replies, .. } = self.quorum_state.rounds[op].clone();
         let homes: Vec<_> = self.preference_list(&key).take(self.quorum().n as usize).collect();
         for (index, (lane, versions)) in replies.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
-                self.quorum_state.rounds[op].found[index].1.clone_from(&newest);
+                self.quorum_state.rounds[op].replies[index].1.clone_from(&newest);
                 self.send(
                     client,
                     *lane,

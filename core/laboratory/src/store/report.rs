@@ -76,7 +76,10 @@ impl Sim<'_> {
                 Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
             let is_older = |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
-            self.quorum_state.all_writes.iter().any(|(other_key, other)| is_older(other) && other_key == key && beats(other))
+            self.quorum_state
+                .all_writes
+                .iter()
+                .any(|(other_key, other)| is_older(other) && other_key == key && beats(other))
         };
         self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
     }
@@ -93,9 +96,10 @@ impl Sim<'_> {
         let is_lost = |entry: &&Operation| match &entry.action {
             _ if entry.answer().is_none_or(|answer| *answer == Value::Flag(false)) => false,
             Action::Write(value) | Action::Cas(_, value) => is_dropped(&entry.key, value),
-            _ => {
-                entry.accesses().iter().any(|access| matches!(access, Access::Write(key, value) if is_dropped(key, value)))
-            }
+            _ => entry
+                .accesses()
+                .iter()
+                .any(|access| matches!(access, Access::Write(key, value) if is_dropped(key, value))),
         };
         self.journal.operations.iter().filter(is_lost).collect()
     }
@@ -127,7 +131,11 @@ impl Sim<'_> {
         let is_reported = self.history_violates_model(self.question(VERDICT_WORK_MAX));
         let guaranteed = self.store.promised();
         let recorded = self.journal.violations.iter().find(|violation| violation.promise != FENCING || !is_reported);
-        if recorded.is_some() || is_reported || !self.recipe_clients.is_empty() || !self.holds(Condition::Not(guaranteed)) {
+        if recorded.is_some()
+            || is_reported
+            || !self.recipe_clients.is_empty()
+            || !self.holds(Condition::Not(guaranteed))
+        {
             return recorded.cloned();
         }
         let Text { en, zh } = guaranteed.violation_text();
@@ -222,7 +230,9 @@ impl Sim<'_> {
             ));
         }
         let is_violated = self.holds(Condition::Not(guaranteed));
-        let stronger = guaranteed.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
+        let stronger = guaranteed
+            .stronger()
+            .filter(|level| self.store.reads_identify_writes() || !level.needs_single_key_operations());
         if let Some(stronger) = stronger.filter(|level| !is_violated && self.holds(Condition::Not(*level))) {
             let Text { en, zh } = stronger.violation_text();
             facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));

@@ -18,7 +18,7 @@ use switchyard_diagram::{Severity, text};
 #[derive(Clone)]
 pub(super) struct AcceptedCall {
     client: usize,
-    /*>>is_background*/ is_idle: bool,
+    is_background: bool,
     /// The key of a read.
     key: Option<String>,
     /// The log index, revision and closed timestamp that the node must reach before answering a read. `None` until the protocol provides the read index.
@@ -41,7 +41,7 @@ impl Sim<'_> {
         let is_read = key.is_some();
         self.node_mut(lane)
             .accepted_calls
-            .insert(request_id, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
+            .insert(request_id, AcceptedCall { client, is_background: command.is_background(), key, ready });
         if !is_read {
             self.propose(lane, request_id, command);
         } else if ready.is_some() {
@@ -63,8 +63,9 @@ impl Sim<'_> {
             Response::Refused { id, .. } => (id.0, None),
             Response::Proposed { .. } | Response::Transferring { .. } => return,
         };
-        if let Some(AcceptedCall { client, is_idle: is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id) {
-            self.send(lane, client, Packet::NotLeader { ticket: request_id, leader, is_idle: is_background });
+        if let Some(AcceptedCall { client, is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id)
+        {
+            self.send(lane, client, Packet::NotLeader { request_id, leader, is_background });
         }
     }
 
@@ -85,7 +86,7 @@ impl Sim<'_> {
         self.work += 1;
         self.node_mut(lane).applied = index;
         self.compare_with_chosen(lane, index, proposal);
-        let Some(Proposal { ticket: request_id, at, command }) = proposal.map(|proposal| &**proposal) else { return };
+        let Some(Proposal { request_id, at, command }) = proposal.map(|proposal| &**proposal) else { return };
         let machine = Arc::make_mut(&mut self.node_mut(lane).machine);
         let mut woken = Vec::new();
         machine.closed_timestamp = machine.closed_timestamp.max(*at);
@@ -143,8 +144,8 @@ impl Sim<'_> {
     }
 
     fn propose(&mut self, lane: usize, request_id: u64, command: Command) {
-        let is_background = command.is_idle();
-        let command = Arc::new(Proposal { ticket: request_id, at: self.now, command });
+        let is_background = command.is_background();
+        let command = Arc::new(Proposal { request_id, at: self.now, command });
         if self.plan == Plan::None {
             self.apply(lane, self.node(lane).applied.next(), Some(&command));
             return self.answer_reads(lane);
@@ -154,8 +155,9 @@ impl Sim<'_> {
     }
 
     fn reply(&mut self, lane: usize, request_id: u64, reply: Reply) {
-        if let Some(AcceptedCall { client, is_idle: is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id) {
-            self.send(lane, client, Packet::Reply { ticket: request_id, reply, is_idle: is_background });
+        if let Some(AcceptedCall { client, is_background, .. }) = self.node_mut(lane).accepted_calls.remove(&request_id)
+        {
+            self.send(lane, client, Packet::Reply { request_id, reply, is_background });
         }
     }
 

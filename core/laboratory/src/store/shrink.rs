@@ -33,7 +33,7 @@ impl Shrinker {
     }
 
     pub fn shrink(&mut self) {
-        self.write_out();
+        self.script_random_operations();
         self.remove_steps();
         while self.reduce_a_count() || self.remove_with_another_seed() {
             self.remove_steps();
@@ -57,7 +57,7 @@ impl Shrinker {
         holds
     }
 
-    /*>>script_random_operations*/ fn write_out(&mut self) {
+    fn script_random_operations(&mut self) {
         let mut sim = Sim::with_recording(&self.store, self.seed);
         sim.run_to(Time::NEVER);
         let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();

@@ -106,7 +106,7 @@ pub(super) struct Sim<'a> {
     /// The entry that was first applied at each log index, on any node.
     pub chosen_entries: BTreeMap<Index, Option<Arc<Proposal>>>,
     pub calls: BTreeMap<u64, Call>,
-    /*>>last_request_id*/ pub last_ticket: u64,
+    pub last_request_id: u64,
     /// Each client's progress through the coordination recipe. Empty if there is no recipe.
     pub recipe_clients: Vec<RecipeClient>,
     pub resource: Resource,
@@ -127,15 +127,15 @@ pub(super) enum EndReason {
 impl<'a> Sim<'a> {
     /// Creates a simulation that records only the operation history. `store` must be valid.
     pub fn new(store: &'a Store, seed: u64) -> Self {
-        Self::with(store, seed, Journal::new(store, JournalDetail::History))
+        Self::with_journal(store, seed, Journal::new(store, JournalDetail::History))
     }
 
     /// Creates a simulation that also records messages, marks and spans for a diagram.
     pub fn with_recording(store: &'a Store, seed: u64) -> Self {
-        Self::with(store, seed, Journal::new(store, JournalDetail::Drawn))
+        Self::with_journal(store, seed, Journal::new(store, JournalDetail::Diagram))
     }
 
-    /*>>with_journal*/ fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
+    fn with_journal(store: &'a Store, seed: u64, journal: Journal) -> Self {
         let lane_names: Arc<[String]> = store.lane_names().into();
         let count = lane_names.len();
         let clients = store.clients.count as usize;
@@ -163,7 +163,7 @@ impl<'a> Sim<'a> {
             nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.node_count()] },
             chosen_entries: BTreeMap::new(),
             calls: BTreeMap::new(),
-            last_ticket: 0,
+            last_request_id: 0,
             recipe_clients: store.recipe.iter().flat_map(|_| (0..clients).map(RecipeClient::new)).collect(),
             resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
             journal,
@@ -222,7 +222,9 @@ impl<'a> Sim<'a> {
                 }
             }
             _ if self.lanes[lane].down_since.is_some() => {}
-            _ if self.lanes[lane].paused_since.is_some() && !fires_while_paused => self.lanes[lane].deferred.push(event),
+            _ if self.lanes[lane].paused_since.is_some() && !fires_while_paused => {
+                self.lanes[lane].deferred.push(event)
+            }
             Event::Deliver { from, sent, message_index, packet } => {
                 self.on_packet((from, lane), sent, message_index, packet)
             }

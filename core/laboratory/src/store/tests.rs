@@ -22,7 +22,7 @@ fn builtin(name: &str) -> File {
     from_text(BUILTINS.iter().find(|builtin| builtin.0 == name).unwrap().2).unwrap()
 }
 
-/*>>run_builtin*/ fn shown(name: &str) -> Recording {
+fn run_builtin(name: &str) -> Recording {
     let File { seed, store } = builtin(name);
     store.check().unwrap();
     store.run(seed)
@@ -43,7 +43,7 @@ fn verdict(recording: &Recording) -> Holds {
     judge(recording.history.as_ref().unwrap(), &recording.question.unwrap()).unwrap().holds
 }
 
-/*>>verdict_under*/ fn judged(recording: &Recording, consistency: &str) -> Holds {
+fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
     let history = recording.history.as_ref().unwrap();
     let question = Question { consistency: Consistency::named(consistency).unwrap(), ..Question::about(history) };
     judge(history, &question).unwrap().holds
@@ -61,6 +61,6 @@ fn marks(recording: &Recording, part: &str) -> Vec<String> {
     found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
 }
 
-/*>>summary_contains*/ fn tells(recording: &Recording, part: &str) -> bool {
+fn summary_contains(recording: &Recording, part: &str) -> bool {
     recording.facts.iter().any(|fact| fact.en.contains(part))
 }

@@ -60,7 +60,11 @@ impl Sim<'_> {
             (Command::OpenSession(_), Some(_)) => {
                 state.lease_expiry = call.began + ttl;
                 let name = state.item_name();
-                self.schedule_after(Duration(ttl.0 / RENEWALS_PER_TTL), client, Event::ClientTimer(ClientTimer::Renew, session));
+                self.schedule_after(
+                    Duration(ttl.0 / RENEWALS_PER_TTL),
+                    client,
+                    Event::ClientTimer(ClientTimer::Renew, session),
+                );
                 self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
             }
             (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),

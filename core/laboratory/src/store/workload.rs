@@ -29,7 +29,7 @@ pub(super) struct Client {
     /// The revision of the client's last write.
     written: Revision,
     /// The value and revision of the client's last write to each key.
-    /*>>last_writes*/ own: BTreeMap<String, (u32, Revision)>,
+    last_writes: BTreeMap<String, (u32, Revision)>,
     /// The value that the client last saw for each key.
     values: BTreeMap<String, u32>,
 }
@@ -105,7 +105,7 @@ impl Sim<'_> {
         let Some((index, level)) = state.open_operation else { return };
         let mut read_values = Vec::new();
         for (key, item) in op.reads().iter().zip(&reply.items) {
-            let overlay = state.own.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
+            let overlay = state.last_writes.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
             let value = match overlay.filter(|(_, revision)| *revision >= item.order) {
                 Some((value, _)) => *value,
                 None => {
@@ -119,7 +119,7 @@ impl Sim<'_> {
         state.seen = state.seen.max(reply.revision);
         for (key, value) in op.writes().into_iter().filter(|_| reply.succeeded) {
             state.written = reply.revision;
-            state.own.insert(key.clone(), (value, reply.revision));
+            state.last_writes.insert(key.clone(), (value, reply.revision));
             state.values.insert(key.clone(), value);
         }
         let answer = match op {
@@ -181,7 +181,7 @@ impl Sim<'_> {
         } else {
             self.call(client, Command::Data(op));
         }
-        if self.journal.detail == JournalDetail::Drawn {
+        if self.journal.detail == JournalDetail::Diagram {
             self.journal.steps.push(Step { at: self.now, ..step });
         }
     }

@@ -90,13 +90,18 @@ impl Sim<'_> {
                 let serial = FORGED_SERIALS + self.events.next_number();
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
-            Attack::Alter { of: victim, command } => _ = self.attacker_state.intercepts.insert(self.lane(victim), command.clone()),
+            Attack::Alter { of: victim, command } => {
+                _ = self.attacker_state.intercepts.insert(self.lane(victim), command.clone())
+            }
             Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
-            Attack::Drop { between, lasting: duration } => self.attacker_state.cuts.push((between.clone(), self.now + duration.0)),
+            Attack::Drop { between, lasting: duration } => {
+                self.attacker_state.cuts.push((between.clone(), self.now + duration.0))
+            }
             Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
             Attack::Erase { of: victim, entry } => {
                 let lane = self.lane(victim);
-                let description = text!("erases entry {entry} of the log of {victim}", "删除 {victim} 日志的第 {entry} 条");
+                let description =
+                    text!("erases entry {entry} of the log of {victim}", "删除 {victim} 日志的第 {entry} 条");
                 let outcome = if !self.is_captured(lane) {
                     AttackOutcome::NotCapable
                 } else if self.node_mut(lane).audit_log.erase(*entry as usize) {
@@ -200,7 +205,7 @@ impl Sim<'_> {
             }
             term => term,
         };
-        Body::of(&SignedMessage::of(message)?.content).cloned()
+        Body::from_content(&SignedMessage::from_term(message)?.content).cloned()
     }
 
     fn replay(&mut self, from: usize) {
@@ -248,8 +253,9 @@ impl Sim<'_> {
             self.take_key(from);
         }
         let knowledge = &self.attacker_state.knowledge;
-        let credentials = knowledge.terms().iter().filter_map(|term| Credential::of(term, from));
-        let best = credentials.max_by_key(|credential| (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry));
+        let credentials = knowledge.terms().iter().filter_map(|term| Credential::from_term(term, from));
+        let best = credentials
+            .max_by_key(|credential| (knowledge.can_derive(&Term::PrivateKey(credential.key())), credential.expiry));
         let key = best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
         let signature =
             Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.can_derive(signature));

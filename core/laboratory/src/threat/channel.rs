@@ -87,7 +87,7 @@ impl Sim<'_> {
     /// Wraps `content` with the credential and signature that the enabled defences require of its sender.
     fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
-        let (attaches_credential, signs) = match Body::of(&content) {
+        let (attaches_credential, signs) = match Body::from_content(&content) {
             _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
             Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
             // A client's `Hello` is not encrypted, and must not show the token.
@@ -95,7 +95,12 @@ impl Sim<'_> {
         };
         let credential = self.credential(from);
         let signature = if signs { SignedMessage::signature(credential.key(), to, &content) } else { Term::Nothing };
-        SignedMessage { content, credential: if attaches_credential { credential.term() } else { Term::Nothing }, signature }.term()
+        SignedMessage {
+            content,
+            credential: if attaches_credential { credential.term() } else { Term::Nothing },
+            signature,
+        }
+        .term()
     }
 
     /// Returns a client's current token or a node's current certificate. Both are renewed after two thirds of their lifetime, but a certificate only if rotation is enabled.
@@ -130,8 +135,8 @@ impl Sim<'_> {
     }
 
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
-        let message = self.open(packet).and_then(|term| SignedMessage::of(&term).ok_or(Refusal::Unreadable))?;
-        let body = Body::of(&message.content).ok_or(Refusal::Unreadable)?;
+        let message = self.open(packet).and_then(|term| SignedMessage::from_term(&term).ok_or(Refusal::Unreadable))?;
+        let body = Body::from_content(&message.content).ok_or(Refusal::Unreadable)?;
         if self.threat.has_defence(Defence::Encryption)
             && !body.is_handshake()
             && !matches!(packet.term, Term::Encrypted(..))
@@ -167,7 +172,7 @@ impl Sim<'_> {
         body: &Body,
     ) -> Result<(), Refusal> {
         let valid = |missing, expired| {
-            let credential = Credential::of(&message.credential, from).ok_or(missing)?;
+            let credential = Credential::from_term(&message.credential, from).ok_or(missing)?;
             if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
         };
         let signed_by = |key| {
@@ -193,7 +198,8 @@ impl Sim<'_> {
     fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, public_key: &Term) {
         let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
         self.leak(lane, key.clone());
-        let term = self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]));
+        let term =
+            self.envelope(lane, peer, Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
         let reply_to = if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
         self.transmit([lane, reply_to], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
@@ -201,8 +207,10 @@ impl Sim<'_> {
 
     fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, public_key: &Term, key: &Term) {
         let endpoint = &mut self.endpoints[lane];
-        let Some(handshake) =
-            endpoint.pending_handshakes.get_mut(&peer).filter(|handshake| Term::PublicKey(handshake.key) == *public_key)
+        let Some(handshake) = endpoint
+            .pending_handshakes
+            .get_mut(&peer)
+            .filter(|handshake| Term::PublicKey(handshake.key) == *public_key)
         else {
             return;
         };

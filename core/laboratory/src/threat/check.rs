@@ -12,7 +12,7 @@ const STEPS_MAX: usize = 32;
 const LIST_MAX: usize = 16;
 const NAME_CHARS_MAX: usize = 12;
 const MILLISECOND: Duration = Duration::from_millis(1);
-/*>>DURATION_RANGE*/ const PERIODS: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
+const DURATION_RANGE: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
 
 type Checked = Result<(), Problem>;
 
@@ -26,9 +26,13 @@ impl Threat {
         check_range("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;
         check_range("control_nodes", self.control_nodes, 1..=5)?;
         check_range("workers", self.workers, 1..=4)?;
-        check_range("certificate_lifetime", self.certificate_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
-        check_range("token_lifetime", self.token_lifetime, Duration::from_millis(100)..=*PERIODS.end())?;
-        check_range("patience", self.patience, PERIODS)?;
+        check_range(
+            "certificate_lifetime",
+            self.certificate_lifetime,
+            Duration::from_millis(100)..=*DURATION_RANGE.end(),
+        )?;
+        check_range("token_lifetime", self.token_lifetime, Duration::from_millis(100)..=*DURATION_RANGE.end())?;
+        check_range("patience", self.patience, DURATION_RANGE)?;
         self.check_clients()?;
         check_range("script", self.script.len(), 0..=STEPS_MAX)?;
         for (index, step) in self.script.iter().enumerate() {
@@ -80,7 +84,7 @@ impl Threat {
         for (index, attempt) in attacker.script.iter().enumerate() {
             let path = format!("attacker.script.{index}");
             check_range(&format!("{path}.at"), attempt.at, Duration::ZERO..=self.until)?;
-            check_range(&format!("{path}.every"), attempt.every, PERIODS)?;
+            check_range(&format!("{path}.every"), attempt.every, DURATION_RANGE)?;
             check_range(&format!("{path}.times"), usize::from(attempt.times), 1..=STEPS_MAX)?;
             attempts += usize::from(attempt.times);
             require(&path, attempts <= STEPS_MAX, format!("expected at most {STEPS_MAX} attempts in all"))?;
@@ -97,7 +101,7 @@ impl Threat {
             Attack::Heartbeat(name) => self.check_name(&format!("{path}.heartbeat"), name, self.worker_lanes()),
             Attack::Drop { between, lasting: duration } => {
                 self.check_ends(&format!("{path}.drop.between"), between)?;
-                check_range(&format!("{path}.drop.lasting"), *duration, PERIODS)
+                check_range(&format!("{path}.drop.lasting"), *duration, DURATION_RANGE)
             }
             Attack::VoteTwice(name) => self.check_name(&format!("{path}.vote_twice"), name, self.control_lanes()),
             Attack::Erase { of: victim, entry } => {
@@ -118,7 +122,7 @@ impl Threat {
 
     fn check_action(&self, path: &str, action: &Action) -> Checked {
         match action {
-            Action::Submit { work, .. } => check_range(&format!("{path}.submit.work"), *work, PERIODS),
+            Action::Submit { work, .. } => check_range(&format!("{path}.submit.work"), *work, DURATION_RANGE),
             Action::Drain(worker) => self.check_name(&format!("{path}.drain"), worker, self.worker_lanes()),
             _ => Ok(()),
         }
@@ -135,7 +139,11 @@ impl Threat {
             [] => "a name from `clients`".to_owned(),
             _ => format!("one of {}", names.join(", ")),
         };
-        require(path, names.iter().any(|candidate| candidate == name), format!("expected {expected}, not `{}`", short(name)))
+        require(
+            path,
+            names.iter().any(|candidate| candidate == name),
+            format!("expected {expected}, not `{}`", short(name)),
+        )
     }
 
     fn lanes(&self) -> Range<usize> {

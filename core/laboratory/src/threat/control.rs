@@ -33,7 +33,7 @@ impl Sim<'_> {
     pub fn boot(&mut self) {
         let lanes = self.threat.control_lanes();
         let params = Params { check_quorum: true, ..Params::paper() };
-        let membership = Membership::of(ReplicaSet::first(lanes.len()));
+        let membership = Membership::from_voters(ReplicaSet::first(lanes.len()));
         for lane in lanes.clone() {
             let mut out = Outbox::without_notes();
             let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
@@ -85,7 +85,7 @@ impl Sim<'_> {
             Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
             Body::Raft(message) if self.check_commits_kept(lane, message) => {
                 let from = self.replica_id(from);
-                let reply_origin = if origin == Origin::Idle { origin } else { Origin::Honest };
+                let reply_origin = if origin == Origin::Background { origin } else { Origin::Honest };
                 self.call_handler(lane, reply_origin, |raft, out| raft.on_message(from, message.clone(), out));
             }
             _ => {}
@@ -97,8 +97,10 @@ impl Sim<'_> {
     pub fn detect_failures(&mut self, lane: usize) {
         for worker in self.threat.worker_lanes() {
             let node = &self.nodes[&lane];
-            let is_silent =
-                node.last_heartbeats.get(&worker).is_some_and(|last_heartbeat| self.now >= last_heartbeat + SUSPICION_TIMEOUT);
+            let is_silent = node
+                .last_heartbeats
+                .get(&worker)
+                .is_some_and(|last_heartbeat| self.now >= last_heartbeat + SUSPICION_TIMEOUT);
             if self.is_leader(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
                 self.propose(lane, LogEntry::Suspect(worker));
             }
@@ -134,7 +136,7 @@ impl Sim<'_> {
             match effect {
                 Effect::Send { to, message } => {
                     let origin = match &message {
-                        raft::Message::AppendEntries { entries, .. } if entries.is_empty() => Origin::Idle,
+                        raft::Message::AppendEntries { entries, .. } if entries.is_empty() => Origin::Background,
                         raft::Message::AppendEntriesReply { .. } => reply_origin,
                         _ => Origin::Honest,
                     };
@@ -183,7 +185,7 @@ impl Sim<'_> {
             LogEntry::Trust(worker) => _ = scheduler.suspected.remove(&worker),
             LogEntry::Done(task) => _ = scheduler.end_task(task),
         }
-        while let Some((worker, task, command)) = self.node_mut(lane).scheduler.place(threat) {
+        while let Some((worker, task, command)) = self.node_mut(lane).scheduler.assign_next_task(threat) {
             if is_first {
                 self.send(lane, worker, Body::Assign(task, command), Origin::Honest);
             }

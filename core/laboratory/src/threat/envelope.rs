@@ -84,7 +84,7 @@ impl Body {
         Term::pair(Term::Payload(Rc::new(self)), Term::list(attachments))
     }
 
-    /*>>from_content*/ pub fn of(content: &Term) -> Option<&Self> {
+    pub fn from_content(content: &Term) -> Option<&Self> {
         if let Term::Payload(body) = content.items().first().copied()? { Some(body) } else { None }
     }
 
@@ -125,7 +125,7 @@ impl SignedMessage {
         Term::list([self.content, self.credential, self.signature])
     }
 
-    /*>>from_term*/ pub fn of(term: &Term) -> Option<Self> {
+    pub fn from_term(term: &Term) -> Option<Self> {
         let [content, credential, signature] = term.items()[..] else { return None };
         Some(Self { content: content.clone(), credential: credential.clone(), signature: signature.clone() })
     }
@@ -137,7 +137,7 @@ impl Credential {
     }
 
     /// Parses a credential. Returns `None` unless the authority has signed it for the owner `lane`.
-    /*>>from_term*/ pub fn of(term: &Term, lane: usize) -> Option<Self> {
+    pub fn from_term(term: &Term, lane: usize) -> Option<Self> {
         let Term::Signed(Key::Authority, content) = term else { return None };
         let [&Term::Name(named), subject, &Term::Number(expiry)] = content.items()[..] else { return None };
         (named == lane).then(|| Self { lane, subject: subject.clone(), expiry })

@@ -93,7 +93,9 @@ impl Sim<'_> {
         let raft = &self.nodes[&lane].raft;
         let terms = [*prev_log_term].into_iter().chain(entries.iter().map(|entry| entry.term));
         let mut sent = terms.enumerate().map(|(offset, term)| (prev_log_index.plus(offset), term));
-        let differs = |index, term| index <= raft.commit_index() && raft.term_at(index).is_some_and(|local_term| local_term != term);
+        let differs = |index, term| {
+            index <= raft.commit_index() && raft.term_at(index).is_some_and(|local_term| local_term != term)
+        };
         if *term < raft.term() || !sent.any(|(index, term)| differs(index, term)) {
             return true;
         }

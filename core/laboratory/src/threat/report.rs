@@ -89,8 +89,14 @@ impl Sim<'_> {
     fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
         let original_violations = &self.checker.violations;
         let toggled_violations = &other.checker.violations;
-        let gained = original_violations.keys().filter(|guarantee| !toggled_violations.contains_key(guarantee)).map(|guarantee| guarantee.claim());
-        let lost = toggled_violations.keys().filter(|guarantee| !original_violations.contains_key(guarantee)).map(|guarantee| guarantee.claim());
+        let gained = original_violations
+            .keys()
+            .filter(|guarantee| !toggled_violations.contains_key(guarantee))
+            .map(|guarantee| guarantee.claim());
+        let lost = toggled_violations
+            .keys()
+            .filter(|guarantee| !original_violations.contains_key(guarantee))
+            .map(|guarantee| guarantee.claim());
         let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
         let changes: Vec<_> = gained.chain(lost).collect();
         if changes.is_empty() {

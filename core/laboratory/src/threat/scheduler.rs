@@ -84,7 +84,7 @@ impl Scheduler {
     }
 
     /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its command.
-    /*>>assign_next_task*/ pub fn place(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
+    pub fn assign_next_task(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
         let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
         let worker = threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
         let mut waiting = self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);

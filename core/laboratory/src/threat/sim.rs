@@ -70,7 +70,7 @@ pub(super) struct Packet {
 pub(super) enum Origin {
     Honest,
     /// A heartbeat or its answer, which is not drawn.
-    /*>>Background*/ Idle,
+    Background,
     /// The attack at this index in `AttackerState::attack_steps`.
     AttackStep(usize),
 }
@@ -145,7 +145,7 @@ impl<'a> Sim<'a> {
                 if self.nodes.contains_key(&lane) {
                     self.detect_failures(lane)
                 } else {
-                    self.send(lane, self.leader(), Body::Heartbeat, Origin::Idle)
+                    self.send(lane, self.leader(), Body::Heartbeat, Origin::Background)
                 }
             }
             Event::Timer(timer) => self.call_handler(lane, Origin::Honest, |raft, out| raft.on_timer(timer, out)),
@@ -208,7 +208,7 @@ impl<'a> Sim<'a> {
 
     /// Sends a packet between two lanes. The attacker may read or intercept packets between honest participants.
     pub fn transmit(&mut self, [from, to]: [usize; 2], packet: Packet) {
-        let message_index = (packet.origin != Origin::Idle).then_some(self.recording.messages.len());
+        let message_index = (packet.origin != Origin::Background).then_some(self.recording.messages.len());
         if message_index.is_some() {
             let sent = self.now as i64;
             let label = packet.label.clone();

@@ -21,7 +21,9 @@ fn field(workload: Workload, request: &str) -> Option<Field> {
         ("read", _) => ("value", "an integer", Value::is_i64),
         ("send", _) => ("offset", "an integer", Value::is_i64),
         ("poll", _) => ("msgs", "an object of lists of [offset, msg]", |value| is_object_of(value, is_log)),
-        ("list_committed_offsets", _) => ("offsets", "an object of integers", |value| is_object_of(value, Value::is_i64)),
+        ("list_committed_offsets", _) => {
+            ("offsets", "an object of integers", |value| is_object_of(value, Value::is_i64))
+        }
         ("txn", _) => ("txn", "a list of [f, key, value]", |value| is_list_of(value, 3, |step| step[0].is_string())),
         _ => return None,
     })

@@ -49,7 +49,9 @@ impl Challenge {
     /// Returns an error if `name` is unknown, with a list of the valid names.
     pub fn named(name: &str) -> Result<Self, String> {
         let found = CHALLENGES.into_iter().find(|challenge| challenge.name == name);
-        found.ok_or_else(|| format!("expected one of the challenges {}", CHALLENGES.map(|challenge| challenge.name).join(", ")))
+        found.ok_or_else(|| {
+            format!("expected one of the challenges {}", CHALLENGES.map(|challenge| challenge.name).join(", "))
+        })
     }
 
     /// Returns the challenge's one or two tests.

@@ -18,8 +18,8 @@ pub(super) struct HostedNode {
     pub deferred: Vec<Event>,
     /// The latest second in which the node sent messages.
     pub last_send_second: u64,
-/// The number of messages that the node sent during `last_send_second`.
-pub sent_in_second: u32,
+    /// The number of messages that the node sent during `last_send_second`.
+    pub sent_in_second: u32,
     /// The number of times that the node was started.
     start_count: u64,
     /// The message ID of the node's latest `init` request.
@@ -56,13 +56,14 @@ impl Host<'_> {
         failure: Option<Failure>,
         line: &str,
     ) -> Result<(), Abort> {
-        let refusal = |reason: String| Abort::by(node, format!("answered {request} wrongly: {reason}")).with_line(line);
+        let refusal =
+            |reason: String| Abort::new(node, format!("answered {request} wrongly: {reason}")).with_line(line);
         match failure {
             Some(Failure::Malformed(reason)) => Err(refusal(reason)),
             Some(Failure::Error(code, _)) => Err(refusal(format!("expected {request}_ok, but found error {code}"))),
             Some(_) => {
                 let hint = "an answer needs in_reply_to, a line break and a flush";
-                Err(Abort::by(node, format!("did not answer {request} within {} ({hint})", self.test.init_timeout)))
+                Err(Abort::new(node, format!("did not answer {request} within {} ({hint})", self.test.init_timeout)))
             }
             None if request == "init" && self.test.workload == Workload::Broadcast => {
                 self.send_topology(node);
@@ -89,7 +90,8 @@ impl Host<'_> {
     fn topology(&self) -> Map<String, Value> {
         let names = &self.test.nodes;
         let topology = self.test.topology;
-        let neighbours = |node| topology.neighbours(node, names.len()).into_iter().map(|neighbour| names[neighbour].as_str());
+        let neighbours =
+            |node| topology.neighbours(node, names.len()).into_iter().map(|neighbour| names[neighbour].as_str());
         let listed = if topology == Topology::Line && names.len() == 1 { 0 } else { names.len() };
         (0..listed).map(|node| (names[node].clone(), neighbours(node).collect())).collect()
     }
@@ -130,7 +132,7 @@ impl Host<'_> {
         self.active_faults.push(fault);
         self.run.outages.push((fault, self.now..Time::NEVER));
         let [start_name, _] = effect.names();
-self.record_fault(effect, start_name);
+        self.record_fault(effect, start_name);
         Ok(())
     }
 
@@ -141,7 +143,7 @@ self.record_fault(effect, start_name);
         outage.expect("it was entered when it began").1.end = self.now;
         let effect = &self.script.faults[fault].effect;
         let [_, end_name] = effect.names();
-self.record_fault(effect, end_name);
+        self.record_fault(effect, end_name);
         match *effect {
             Effect::Kill(node) => self.start_node(node),
             Effect::Pause(node) if self.hosted_nodes[node].health == Health::Paused => {

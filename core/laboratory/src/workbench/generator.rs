@@ -157,18 +157,21 @@ impl Generator<'_> {
 /// The keys in use.
 pub(super) struct KeySlots {
     slots: Vec<Slot>,
-writes_max: u64,
+    writes_max: u64,
 }
 
 /// A key in use, which is replaced by a fresh one after `KeySlots::writes_max` writes.
 struct Slot {
-key: u64,
-write_count: u64,
+    key: u64,
+    write_count: u64,
 }
 
 impl KeySlots {
     pub fn new(test: &Test) -> Self {
-        Self { slots: (0..test.key_count as u64).map(|key| Slot { key, write_count: 0 }).collect(), writes_max: test.max_writes_per_key }
+        Self {
+            slots: (0..test.key_count as u64).map(|key| Slot { key, write_count: 0 }).collect(),
+            writes_max: test.max_writes_per_key,
+        }
     }
 
     /// Replaces the slots in a generated operation by keys, and assigns values to its writes.
@@ -189,7 +192,7 @@ impl KeySlots {
         *value = self.slots[slot].write_count;
         if *value >= self.writes_max {
             let fresh_key = self.slots.iter().map(|slot| slot.key + 1).fold(0, u64::max);
-self.slots[slot] = Slot { key: fresh_key, write_count: 0 };
+            self.slots[slot] = Slot { key: fresh_key, write_count: 0 };
         }
     }
 }

@@ -21,7 +21,8 @@ impl Run {
         let mut hints: Vec<_> = symptoms.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
             hints.extend(self.lost_append());
-            let late = self.history.iter().filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout)).count();
+            let late =
+                self.history.iter().filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout)).count();
             hints.extend((late > 0).then(|| format!("{} got no answer in time.", count(late, "final operation"))));
         }
         hints
@@ -50,7 +51,9 @@ impl Run {
         let lag = self.lag?;
         let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.wait_share_max * 100.0);
         let late = || format!("the host was up to {:.1} s late", lag.host_delay_max.as_secs_f64());
-        (lag.wait_share_max > OVERLOAD_WAIT_SHARE).then(starved).or_else(|| (lag.host_delay_max > Duration::SECOND).then(late))
+        (lag.wait_share_max > OVERLOAD_WAIT_SHARE)
+            .then(starved)
+            .or_else(|| (lag.host_delay_max > Duration::SECOND).then(late))
     }
 
     /// Returns the invocation and the outcome of each successful transaction, in invocation order.
@@ -69,7 +72,9 @@ impl Run {
                 let has = |item| step[2].as_array().is_some_and(|list| list.contains(item));
                 if step[0] != "r" {
                     earlier.push((&step[2], outcome));
-                } else if let Some((item, append)) = earlier.iter().find(|(item, append)| append.time < call.time && !has(*item)) {
+                } else if let Some((item, append)) =
+                    earlier.iter().find(|(item, append)| append.time < call.time && !has(*item))
+                {
                     let writer = &append.node;
                     let reader = &call.node;
                     return Some(format!(

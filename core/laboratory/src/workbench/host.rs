@@ -194,7 +194,8 @@ impl<'a> Host<'a> {
         let first = self.hosted_nodes.len();
         let count = self.test.concurrency;
         let start = Rng::at(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
-        let free = || (0..count).map(|offset| (start + offset) % count).find(|offset| self.workers[first + offset].is_free());
+        let free =
+            || (0..count).map(|offset| (start + offset) % count).find(|offset| self.workers[first + offset].is_free());
         let Some(worker) = worker.or_else(free) else { return };
         let mut operation = operation.clone();
         if self.script.has_slots {

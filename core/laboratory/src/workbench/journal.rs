@@ -110,7 +110,8 @@ impl Journal {
             let duplicate_count = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
             let sent = counted().count();
             let received = counted().filter(|message| matches!(message.delivery, Delivery::Arrived(_)));
-            let counts = [("send-count", sent), ("recv-count", received.count() + duplicate_count), ("msg-count", sent)];
+            let counts =
+                [("send-count", sent), ("recv-count", received.count() + duplicate_count), ("msg-count", sent)];
             let ratio = (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
             Edn::map(counts.into_iter().map(|(name, count)| (name, count.into())).chain(ratio))
         };

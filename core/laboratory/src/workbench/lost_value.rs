@@ -62,7 +62,8 @@ impl Run {
             // The nodes do communicate, so they must encode their values in some other way.
             None if carriers.is_empty() && later().any(|(_, sent)| sent.to == Address::Node(node)) => return None,
             None => {
-                let is_to_uninformed = |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
+                let is_to_uninformed =
+                    |sent: &&SentMessage| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
                 let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_to_uninformed).collect();
                 let direct: Vec<_> = failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
                 let (failed, destination) = match informed.len() {
@@ -70,7 +71,8 @@ impl Run {
                     1 => (failed, format!("beyond {}", call.node)),
                     count => (failed, format!("beyond the {count} nodes that had it")),
                 };
-                let reason = deliveries(&failed, &destination).unwrap_or_else(|| "no message carried it there".to_owned());
+                let reason = describe_failed_deliveries(&failed, &destination)
+                    .unwrap_or_else(|| "no message carried it there".to_owned());
                 (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {reason}"))
             }
         };
@@ -89,7 +91,7 @@ fn occurs(value: &Value, within: &Value) -> bool {
 }
 
 /// Describes the `failed` deliveries, such as "both messages that carried it there were cut at 4.2 s".
-/*>>describe_failed_deliveries*/ fn deliveries(failed: &[&SentMessage], destination: &str) -> Option<String> {
+fn describe_failed_deliveries(failed: &[&SentMessage], destination: &str) -> Option<String> {
     let first = format_seconds(failed.first()?.at);
     let last = format_seconds(failed.last()?.at);
     let (subject, verb) = match failed.len() {

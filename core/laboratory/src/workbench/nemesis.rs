@@ -114,7 +114,8 @@ mod tests {
         let shape = |seed| {
             let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test")) else { panic!() };
             assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
-            let mut reached: Vec<_> = (0..7).map(|node| 7 - links.iter().filter(|link| link.0 == node).count()).collect();
+            let mut reached: Vec<_> =
+                (0..7).map(|node| 7 - links.iter().filter(|link| link.0 == node).count()).collect();
             reached.sort_unstable();
             reached
         };

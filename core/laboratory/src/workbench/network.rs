@@ -30,12 +30,12 @@ const IN_FLIGHT_MAX: usize = 256_000_000;
 
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
-        let abort = |reason: &str| Abort::by(node, reason).with_line(line);
+        let abort = |reason: &str| Abort::new(node, reason).with_line(line);
         let second = self.now.0 / SECOND;
         let hosted = &mut self.hosted_nodes[node];
-hosted.sent_in_second = if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
-hosted.last_send_second = second;
-if hosted.sent_in_second > MESSAGE_RATE_MAX {
+        hosted.sent_in_second = if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
+        hosted.last_send_second = second;
+        if hosted.sent_in_second > MESSAGE_RATE_MAX {
             return Err(abort(&format!("floods the network with more than {MESSAGE_RATE_MAX} messages in a second")));
         }
         if self.bytes_in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
@@ -55,8 +55,9 @@ if hosted.sent_in_second > MESSAGE_RATE_MAX {
         };
         self.send(Address::Node(node), ends, line.into());
         let is_busy = (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
-        if let Some(storm) =
-            (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm)).then(|| self.storm(node)).flatten()
+        if let Some(storm) = (is_busy && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
+            .then(|| self.detect_message_storm(node))
+            .flatten()
         {
             self.nodes.notify(Notice::MessageStorm(node, &storm))?;
             self.run.symptoms.insert(Symptom::MessageStorm, storm);
@@ -65,7 +66,7 @@ if hosted.sent_in_second > MESSAGE_RATE_MAX {
     }
 
     /// Describes a message storm, if there is one: a single request that makes up at least a twentieth of the node's latest messages, and far outnumbers the client requests in that time.
-    /*>>detect_message_storm*/ fn storm(&self, node: usize) -> Option<String> {
+    fn detect_message_storm(&self, node: usize) -> Option<String> {
         let mut repeats = BTreeMap::<_, usize>::new();
         let mut sampled = 0;
         let mut client_requests = 0;
@@ -180,7 +181,7 @@ if hosted.sent_in_second > MESSAGE_RATE_MAX {
         let link = number(src) << 8 | number(to);
         let (latest, count) = self.link_usage.entry(link).or_default();
         *count = if *latest == self.now { *count + 1 } else { 0 };
-*latest = self.now;
+        *latest = self.now;
         Rng::at(self.script.seed, [*count << 16 | link, self.now.0])
     }
 

@@ -63,15 +63,15 @@ pub struct Abort {
     /// The node at fault.
     pub node: usize,
     /// A description of the misbehaviour, without the node's name.
-    /*>>reason*/ pub what: String,
+    pub reason: String,
     /// The offending line of the node's output, if any.
     pub line: Option<String>,
 }
 
 impl Abort {
     /// Creates an abort caused by `node`, with no offending line.
-    /*>>new*/ pub fn by(node: usize, reason: impl Into<String>) -> Self {
-        Self { node, what: reason.into(), line: None }
+    pub fn new(node: usize, reason: impl Into<String>) -> Self {
+        Self { node, reason: reason.into(), line: None }
     }
 
     /// Attaches the offending line, truncated if it is long.

@@ -1,8 +1,8 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
 
 use super::answers::RESERVED;
-use super::lost_value::LostValue;
 use super::journal::{Address, Delivery, SentMessage};
+use super::lost_value::LostValue;
 use super::nemesis::Effect;
 use super::services::SERVICES;
 use super::{FailureReason, Run, format_seconds};

@@ -90,7 +90,8 @@ impl Run {
         let messages = &self.journal.messages;
         let silent = |node| {
             let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
-            let request = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
+            let request =
+                messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
             (request.at + self.test.client_timeout() <= self.ended_at).then(|| (node, request.describe(&self.test)))
         };
         (0..self.test.nodes.len()).filter_map(silent).collect()

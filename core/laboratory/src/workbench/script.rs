@@ -56,7 +56,10 @@ impl Script {
             (calls().all(|call| call.worker < Some(test.concurrency)), "only workers of this test"),
             (calls().is_sorted_by_key(|call| call.at), "calls in the order of time"),
             (calls().all(|call| call.at.0 < end), "calls within the time limit"),
-            (faults().all(|fault| fault.from <= fault.until && fault.until.0 <= end), "faults that end within the time limit"),
+            (
+                faults().all(|fault| fault.from <= fault.until && fault.until.0 <= end),
+                "faults that end within the time limit",
+            ),
         ];
         match rules.into_iter().find(|(holds, _)| !holds) {
             Some((_, expected)) => Err(format!("expected {expected}")),

@@ -81,7 +81,9 @@ impl Shrinker<'_> {
             return false;
         }
         let verdict = run.judge();
-        let is_same = verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No && reason.name == self.reason.name);
+        let is_same = verdict
+            .reason(self.rules)
+            .is_some_and(|reason| reason.holds == Holds::No && reason.name == self.reason.name);
         if is_same {
             self.run = run;
             self.verdict = verdict;

@@ -130,11 +130,18 @@ fn every_node_has_the_last_final_read_with_some_seed() {
 fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
     let verdict_with_lag = |name, host_delay_ms, mean_wait_us, wait_share_max| {
         let mut run = run(&Test { time_limit: Duration::from_secs(2), ..challenge(name) });
-        run.lag = Some(Lag { host_delay_max: Duration::from_millis(host_delay_ms), mean_wait: Duration(mean_wait_us), wait_share_max });
+        run.lag = Some(Lag {
+            host_delay_max: Duration::from_millis(host_delay_ms),
+            mean_wait: Duration(mean_wait_us),
+            wait_share_max,
+        });
         run.judge().strict_failure.map(|reason| reason.holds)
     };
     assert_eq!(verdict_with_lag("3c", 20, 2_000, 0.01), Some(Holds::No));
     assert_eq!([verdict_with_lag("3c", 2_000, 0, 0.0), verdict_with_lag("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);
-    assert_eq!([verdict_with_lag("3d", 0, 100, 0.0), verdict_with_lag("3d", 0, 2_000, 0.0)], [Some(Holds::No), Some(Holds::Unknown)]);
+    assert_eq!(
+        [verdict_with_lag("3d", 0, 100, 0.0), verdict_with_lag("3d", 0, 2_000, 0.0)],
+        [Some(Holds::No), Some(Holds::Unknown)]
+    );
     assert_eq!(verdict_with_lag("3b", 2_000, 2_000, 0.5), None);
 }

@@ -1,7 +1,7 @@
 //! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded messages.
 
-use super::lost_value::LostValue;
 use super::clients::is_exception;
+use super::lost_value::LostValue;
 use super::{Run, Thresholds, count};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
@@ -65,8 +65,10 @@ impl Run {
         let mut report = check(self.test.workload, &self.history, &self.test.checks);
         let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();
         let messages_per_operation = self.journal.server_message_count() as f64 / operations.max(1) as f64;
-        let missed =
-            self.test.thresholds.and_then(|thresholds| thresholds.missed_text(messages_per_operation, report.stable_latencies));
+        let missed = self
+            .test
+            .thresholds
+            .and_then(|thresholds| thresholds.missed_text(messages_per_operation, report.stable_latencies));
         let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
         parts.extend(self.test.thresholds.map(|thresholds| ("thresholds", thresholds.result_edn(missed.as_deref()))));
         let run_failure = |name: &str, sentence| FailureReason {
@@ -80,8 +82,8 @@ impl Run {
         let missed = missed.map(|sentence| run_failure("threshold", sentence));
         let isolated =
             (self.test.needs_replication && self.test.nodes.len() > 1).then(|| self.isolated_node()).flatten();
-        let isolated =
-            isolated.map(|node| run_failure("not-replicated", format!("{node} never reads what another node has written")));
+        let isolated = isolated
+            .map(|node| run_failure("not-replicated", format!("{node} never reads what another node has written")));
         let [lenient_failure, strict_failure] =
             [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
                 let found = report.findings.iter().filter(|finding| finding.rules <= rules);
@@ -96,7 +98,7 @@ impl Run {
                 undecided
             });
         report.verdict = lenient_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
-report.strict = strict_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
+        report.strict = strict_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
         let facts = self.facts(&report, operations, messages_per_operation);
         let results = report.results(parts);
         Verdict {
@@ -205,7 +207,8 @@ impl Thresholds {
         let Self { messages_per_operation: message_limit, median_ms, maximum_ms } = self;
         let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
         let clauses = [
-            (ratio >= message_limit as f64).then(|| format!("{ratio:.2} messages per operation are not below {message_limit}")),
+            (ratio >= message_limit as f64)
+                .then(|| format!("{ratio:.2} messages per operation are not below {message_limit}")),
             (median >= median_ms).then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),
             (max >= maximum_ms).then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
         ];

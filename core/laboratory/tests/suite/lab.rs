@@ -15,10 +15,10 @@ fn recording(text: &str) -> Recording {
 }
 
 /// Returns the key of the property that a run violates, if any.
-/*>>violated_property*/ fn breach(text: &str) -> Option<&'static str> {
+fn violated_property(text: &str) -> Option<&'static str> {
     let recording = recording(text);
     let violation = recording.broken.as_ref().map(|violation| violation.promise);
-    let holds = Judged::new(recording, None).unwrap().story(Language::En).holds;
+    let holds = Judged::new(recording, None).unwrap().caption(Language::En).holds;
     violation.or((holds == Some(false)).then_some("linearizability"))
 }
 
@@ -31,7 +31,7 @@ fn explore(subject: &LabInput) -> Exploration {
 }
 
 /// The built-ins with an injected bug, each with the length of its published schedule, the violated property, and the first seed that shows it. The seeds are the same on every host.
-/*>>INJECTED_BUGS*/ const RULES: [(&str, usize, &str, u64); 9] = [
+const INJECTED_BUGS: [(&str, usize, &str, u64); 9] = [
     ("raft-commit-old-term", 26, "leader_completeness", 2_648),
     ("raft-no-consistency-check", 7, "log_matching", 0),
     ("raft-duplicate-vote-counted", 10, "election_safety", 18),
@@ -45,21 +45,23 @@ fn explore(subject: &LabInput) -> Exploration {
 
 #[test]
 fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length() {
-    for (name, steps, property, seed) in RULES {
+    for (name, steps, property, seed) in INJECTED_BUGS {
         let text = open(name).about().text;
         let (setting, _) = text.split_once("  steps:").unwrap();
         let counterexample = hunt(&open(setting), "a property is violated", 5_000).unwrap();
         assert_eq!(counterexample.seed, seed, "{name}");
         // Shrinking can end in a local minimum, so the next two counterexamples count too.
         let next = |after: u64| open(setting).hunt("", after + 1..5_000, &mut |_| true).unwrap().unwrap();
-        let best = (0..2).fold(counterexample.clone(), |last, _| if last.steps <= steps { last } else { next(last.seed) });
+        let best =
+            (0..2).fold(counterexample.clone(), |last, _| if last.steps <= steps { last } else { next(last.seed) });
         assert!(best.steps <= steps, "{name}: {best:?}");
-        assert_eq!([breach(&counterexample.link), breach(name)], [Some(property); 2], "{name}");
+        assert_eq!([violated_property(&counterexample.link), violated_property(name)], [Some(property); 2], "{name}");
         assert_eq!(counterexample.storyboard.len(), counterexample.steps + 1);
         let protocol = name.split('-').next().unwrap();
-        let fixed = LabInput::open_with(&counterexample.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
+        let fixed =
+            LabInput::open_with(&counterexample.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
         let fixed = Judged::new(fixed.unwrap().recording().unwrap().unwrap(), None).unwrap();
-        assert_ne!(fixed.story(Language::En).holds, Some(false), "{name}");
+        assert_ne!(fixed.caption(Language::En).holds, Some(false), "{name}");
     }
 }
 
@@ -74,8 +76,8 @@ fn hunt_finds_and_names_paxos_bugs_from_default_settings() {
         assert!(verdict.starts_with("Safety violated: "), "{found:?}");
         assert!(verdict.contains(mistake), "{found:?}");
         assert!(found.storyboard.iter().any(|line| line.en.contains(state)), "{found:?}");
-        assert!(breach(&found.text).is_some(), "{found:?}");
-        assert!(breach(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
+        assert!(violated_property(&found.text).is_some(), "{found:?}");
+        assert!(violated_property(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
     }
 }
 
@@ -108,8 +110,11 @@ fn correct_protocols_stay_safe_under_random_interleavings() {
 #[test]
 fn zookeepers_local_reads_are_stale() {
     let counterexample = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
-    assert_eq!(breach(&counterexample.text), Some("linearizability"));
-    assert!(counterexample.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"), "{counterexample:?}");
+    assert_eq!(violated_property(&counterexample.text), Some("linearizability"));
+    assert!(
+        counterexample.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"),
+        "{counterexample:?}"
+    );
     assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", counterexample.seed + 1), None);
 }
 
@@ -117,7 +122,9 @@ fn zookeepers_local_reads_are_stale() {
 fn rafts_lease_ends_before_another_replica_campaigns() {
     let steps = "[campaign n1, talk n1 n2, campaign n2, talk n2 n3, write n2, exchange append n2 n3, read n1]";
     assert_eq!(
-        breach(&format!("{{version: 1, schedule: {{control: {{raft: {{reads: lease}}}}, steps: {steps}}}}}")),
+        violated_property(&format!(
+            "{{version: 1, schedule: {{control: {{raft: {{reads: lease}}}}, steps: {steps}}}}}"
+        )),
         None
     );
 }
@@ -125,15 +132,19 @@ fn rafts_lease_ends_before_another_replica_campaigns() {
 #[test]
 fn hunt_varies_unnamed_parameters_on_later_seeds_and_reports_them() {
     let open_with = |overrides: &[(&str, &str)]| {
-        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", overrides).unwrap()
+        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", overrides)
+            .unwrap()
     };
     let hunt_later_seeds = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
     let counterexample = hunt_later_seeds(open_with(&[]), 4_000).unwrap();
     let verdict = &counterexample.storyboard.last().unwrap().en;
     assert!(verdict.contains("vote_counted_twice (What if"), "{counterexample:?}");
     assert!(verdict.contains("has set nodes: "), "{counterexample:?}");
-    assert!(counterexample.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")), "{counterexample:?}");
-    assert_eq!(hunt_later_seeds(open_with(&[]).as_given(), counterexample.seed + 1), None);
+    assert!(
+        counterexample.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")),
+        "{counterexample:?}"
+    );
+    assert_eq!(hunt_later_seeds(open_with(&[]).with_fixed_parameters(), counterexample.seed + 1), None);
     assert_eq!(hunt_later_seeds(open_with(&[("schedule.control.raft.nodes", "3")]), counterexample.seed + 1), None);
 }
 
@@ -153,7 +164,7 @@ fn clock_drift_beyond_the_allowance_is_reported_and_never_generated() {
 fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
     let caption = |overrides| {
         let recording = LabInput::open_with("eventual", overrides).unwrap().recording().unwrap().unwrap();
-        Judged::new(recording, None).unwrap().story(Language::En)
+        Judged::new(recording, None).unwrap().caption(Language::En)
     };
     assert_eq!(caption(&[]).holds, Some(true));
     assert_eq!(&*caption(&[]).headline, "Eventually consistent.");
@@ -171,7 +182,11 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
         let counterexample = hunt(&open(name), &condition, 100).unwrap();
         assert!(counterexample.steps <= 3, "{name}: {counterexample:?}");
         assert!(counterexample.on_playground, "{name}: {counterexample:?}");
-        assert_eq!(hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, counterexample.seed + 10), None, "{name}");
+        assert_eq!(
+            hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, counterexample.seed + 10),
+            None,
+            "{name}"
+        );
     }
 }
 
@@ -179,8 +194,8 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
 fn overlapping_quorums_are_not_linearizable_without_write_back() {
     let counterexample = hunt(&open("dynamo"), "not linearizable", 2_000).unwrap();
     assert_eq!(counterexample.steps, 3);
-    assert_eq!(breach(&counterexample.link), Some("linearizability"));
-    assert_eq!(breach("dynamo"), None);
+    assert_eq!(violated_property(&counterexample.link), Some("linearizability"));
+    assert_eq!(violated_property("dynamo"), None);
     assert_eq!(hunt(&open("dynamo-write-back"), "not linearizable", 300), None);
 }
 
@@ -192,9 +207,10 @@ fn hunt_accepts_a_metric_predicate_for_a_scheduler_scenario() {
     assert!(counterexample.steps >= 1, "{counterexample:?}");
     assert!(counterexample.steps < counterexample.steps_before, "{counterexample:?}");
     let mut world =
-        switchyard_world::world::World::new(&switchyard_session::link::decode(&counterexample.link).unwrap().scenario).unwrap();
+        switchyard_world::world::World::new(&switchyard_session::link::decode(&counterexample.link).unwrap().scenario)
+            .unwrap();
     world.run(switchyard_session::link::decode(&counterexample.link).unwrap().at, &mut ());
-    assert!(switchyard_world::expect::figure(&world.view(), "all.response.p99") > Some(2.0));
+    assert!(switchyard_world::expect::metric_value(&world.view(), "all.response.p99") > Some(2.0));
 }
 
 #[test]
@@ -215,7 +231,7 @@ fn the_textbooks_models_have_the_states_that_other_checkers_count() {
     assert!(paxos.properties.iter().all(|outcome| outcome.holds == Some(true)), "{paxos:?}");
     let hasty = explore(&open("two-phase-commit-hasty")).properties.remove(0);
     assert_eq!(hasty.holds, Some(false));
-    assert_eq!(breach(&hasty.text.unwrap()), Some("consistent"));
+    assert_eq!(violated_property(&hasty.text.unwrap()), Some("consistent"));
 }
 
 #[test]
@@ -238,7 +254,7 @@ fn the_shortest_counterexample_opens_as_a_run() {
     // Two campaigns, and a request and a vote for each.
     assert_eq!(safety.holds, Some(false));
     assert_eq!(safety.steps, 6);
-    assert_eq!(breach(&safety.text.unwrap()), Some("election_safety"));
+    assert_eq!(violated_property(&safety.text.unwrap()), Some("election_safety"));
 }
 
 #[test]
@@ -296,7 +312,7 @@ fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
 #[test]
 fn a_link_of_format_x1_opens() {
     let link = "#x1.eNpVjEEKwzAMBL-iB_jSlFz8lVKCKotU2JaDrbbQ4L9X116WgZ3d8819SNMIlwCDnpxehSOc1NR6K05ffHhqSzwirAGqDMPsDrVaxTakzGlOXxsfrtwI64GyK6hfGpbsALqAXgN8uhj_F-t9zh926i3n";
-    assert_eq!(breach(link), Some("commit_consistency"));
+    assert_eq!(violated_property(link), Some("commit_consistency"));
 }
 
 #[test]
@@ -336,7 +352,10 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
     );
     for (index, event) in events.iter().enumerate().filter(|(index, _)| names[*index].starts_with("Receive")) {
         let sent = names[index].replace("Receive", "Send");
-        assert!(events[..index].iter().any(|earlier| earlier["name"] == sent && earlier["msg"] == event["msg"]), "{event}");
+        assert!(
+            events[..index].iter().any(|earlier| earlier["name"] == sent && earlier["msg"] == event["msg"]),
+            "{event}"
+        );
         assert_eq!(event["nid"], event["msg"]["to"]);
     }
     assert!(["BecomeLeader", "Replicate", "Commit"].iter().all(|name| names.contains(name)));

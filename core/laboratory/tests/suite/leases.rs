@@ -16,7 +16,7 @@ fn schedule(control: &str, steps: &str, at_most: &str) -> LabInput {
 
 fn is_violated(text: &str) -> bool {
     let recording = LabInput::open(text).unwrap().recording().unwrap().unwrap();
-    Judged::new(recording, None).unwrap().story(Language::En).holds == Some(false)
+    Judged::new(recording, None).unwrap().caption(Language::En).holds == Some(false)
 }
 
 /// Returns whether n1 answers a read by itself after its election and `steps`.

@@ -23,7 +23,7 @@ fn run(text: &str) -> World {
     run_into(text, &mut ())
 }
 
-/*>>summary_text*/ fn page(text: &str) -> String {
+fn summary_text(text: &str) -> String {
     let scenario = parse(text);
     let world = run(text);
     let view = world.view();

@@ -207,7 +207,11 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
         let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
         let name = match (first(&first_names), first(&last_names)) {
             _ if is_unnamed => values(&names).join(" "),
-            (given_name, family_name) if !first(&names).is_empty() && (given_name.is_empty() || family_name.is_empty()) => first(&names),
+            (given_name, family_name)
+                if !first(&names).is_empty() && (given_name.is_empty() || family_name.is_empty()) =>
+            {
+                first(&names)
+            }
             (given_name, family_name) if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) => {
                 family_name + &given_name
             }
@@ -227,8 +231,9 @@ fn read(head: &[String], rows: &[Record], is_answer: IsAnswer) -> Vec<Attempt> {
             let field = |column: usize| fields.get(column).map_or(Field::Answer, |(field, _)| *field);
             cells.iter().enumerate().filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
         };
-        let answers: Vec<_> =
-            cells_where(|field| !matches!(field, Field::Skipped | Field::ReadFailure)).map(|(_, text)| text.clone()).collect();
+        let answers: Vec<_> = cells_where(|field| !matches!(field, Field::Skipped | Field::ReadFailure))
+            .map(|(_, text)| text.clone())
+            .collect();
         let read_error = cells_where(|field| field == Field::ReadFailure).next().map(|(_, text)| text.clone());
         let aliases = ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
         let student = Student { name, id, mail, moodle_participant, aliases };

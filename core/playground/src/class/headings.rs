@@ -41,17 +41,15 @@ const HEADINGS: [(Field, &str); 10] = [
 
 fn normalise(heading: &str) -> String {
     let heading = heading.split(['(', '（']).next().unwrap_or_default().to_lowercase();
-    heading
-        .split(|ch: char| !ch.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect::<Vec<_>>()
-        .join(" ")
+    heading.split(|ch: char| !ch.is_alphanumeric()).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
 pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
-    HEADINGS.iter().find_map(|(field, headings)| Some((*field, headings.split('|').position(|candidate| candidate == heading)?)))
+    HEADINGS
+        .iter()
+        .find_map(|(field, headings)| Some((*field, headings.split('|').position(|candidate| candidate == heading)?)))
 }
 
 /// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a question such as "What is your student ID?".

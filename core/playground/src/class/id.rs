@@ -14,7 +14,7 @@ const GROUP_SEPARATORS: [char; 7] = [',', '.', ' ', '\'', '’', '\u{a0}', '\u{2
 const FULL_WIDTH_OFFSET: u32 = 0xfee0;
 
 /// The maximum number of trailing zeros in a single ID that counts as a coincidence rather than rounding.
-/*>>COINCIDENTAL_ZEROS_MAX*/ const CHANCE_ZEROS_MAX: usize = 5;
+const COINCIDENTAL_ZEROS_MAX: usize = 5;
 /// Excel writes 6 digits of a long number to CSV, and never stores more than 15.
 const EXCEL_PRECISIONS: [Precision; 2] =
     [Precision { min_length: 12, kept_digits: 6 }, Precision { min_length: 16, kept_digits: 15 }];
@@ -52,7 +52,7 @@ impl Id {
             for id in &mut ids {
                 let Some(digits) = id.digits(min_length).filter(|digits| is_round(digits)) else { continue };
                 let lost_digits = digits.len() - kept_digits;
-                if are_all_round || lost_digits > CHANCE_ZEROS_MAX && !starts_sequence(digits) {
+                if are_all_round || lost_digits > COINCIDENTAL_ZEROS_MAX && !starts_sequence(digits) {
                     *id = Self::Rounded(rounded_key(&digits[..kept_digits], lost_digits));
                 }
             }
@@ -129,7 +129,8 @@ fn unwrap_cell(cell: &str) -> String {
 /// Parses `2.02701E+11`. An id such as `21E004`, with neither a fraction nor a sign, is not a number.
 fn parse_scientific(text: &str) -> Option<Id> {
     let (mantissa, exponent) = text.split_once(['e', 'E'])?;
-    let (integer_part, fraction) = mantissa.split_once(['.', ',']).or(exponent.starts_with('+').then_some((mantissa, "")))?;
+    let (integer_part, fraction) =
+        mantissa.split_once(['.', ',']).or(exponent.starts_with('+').then_some((mantissa, "")))?;
     let length = integer_part.len() + usize::from(exponent.parse::<u8>().ok()?);
     let digits = Some(format!("{integer_part}{fraction}")).filter(|digits| is_digits(digits))?;
     match digits.split_at_checked(length) {

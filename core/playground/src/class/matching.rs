@@ -25,7 +25,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     }
     // Transitive links can still connect two different students. In such a group, only rows with equal identities are joined.
     let mut students = Partition::new(rows.len());
-    for group in group_by_key(linked.into_firsts().iter().map(|first| Some(first.to_string()))) {
+    for group in group_by_key(linked.into_roots().iter().map(|first| Some(first.to_string()))) {
         if !has_conflict(&identities, &group) {
             students.join(&group);
         }
@@ -38,7 +38,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     for group in group_by_key(rows.iter().zip(&identities).map(full_key)) {
         students.join(&group);
     }
-    students.into_firsts()
+    students.into_roots()
 }
 
 /// Returns for each student the index of the first student who may be the same person.
@@ -53,14 +53,15 @@ pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec
             Some(if parts == NAME_ONLY { comparison_key(&student.name) } else { key })
         };
         for group in group_by_key(students.iter().zip(&identities).map(key)) {
-            let common_parts = group.iter().fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
+            let common_parts =
+                group.iter().fold(ALL_PARTS, |common, index| common & identities[*index].present_parts());
             // Either no further part can distinguish them all, or they agree in too much for a coincidence.
             if common_parts == parts || parts.count_ones() > 1 {
                 duplicates.join(&group);
             }
         }
     }
-    duplicates.into_firsts()
+    duplicates.into_roots()
 }
 
 /// Returns the indices of each key that occurs more than once.
@@ -143,7 +144,7 @@ impl Partition {
         index
     }
 
-    /*>>into_roots*/ fn into_firsts(mut self) -> Vec<usize> {
+    fn into_roots(mut self) -> Vec<usize> {
         (0..self.parents.len()).map(|index| self.root(index)).collect()
     }
 }

@@ -54,8 +54,11 @@ pub fn read(text: &str) -> Vec<PastedCode> {
         if let Some(last) = codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last)) {
             next += join_wrapped(last, &lines[next..]);
         }
-        let is_label = |inline_name: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name));
-        let inline_name = Some(clean_name(&rest)).filter(|inline_name| !in_mail && !is_label(inline_name)).unwrap_or_default();
+        let is_label = |inline_name: &String| {
+            name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name))
+        };
+        let inline_name =
+            Some(clean_name(&rest)).filter(|inline_name| !in_mail && !is_label(inline_name)).unwrap_or_default();
         // A row with an empty cell for the name does not belong to the row above.
         let is_named_above = inline_name.is_empty() && !is_row;
         let name = if is_named_above { name_above.clone() } else { inline_name };
@@ -139,7 +142,9 @@ fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
             return taken;
         }
         match below.get(taken).map(|line| base64_prefix(line)) {
-            Some(continuation) if !continuation.is_empty() && joined.len() + continuation.len() <= CODE_MAX => joined += continuation,
+            Some(continuation) if !continuation.is_empty() && joined.len() + continuation.len() <= CODE_MAX => {
+                joined += continuation
+            }
             _ => break,
         }
     }

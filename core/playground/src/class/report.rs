@@ -157,7 +157,8 @@ impl Class {
             [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
         let row = |entries: &Vec<&ClassEntry>| {
             let mark = |column: &&ClassEntry| {
-                let mut attempts = entries.iter().filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
+                let mut attempts =
+                    entries.iter().filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
                 let is_undecided = attempts.clone().any(|entry| entry.is_unreadable())
                     || solved_by_group[self.duplicate_groups[entries[0].student]].contains(&*column.exercise);
                 let otherwise = if is_undecided { "" } else { "0" };

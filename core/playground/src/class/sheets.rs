@@ -78,7 +78,8 @@ fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Atte
         let has_answers = attempts.iter().any(|attempt| attempt.has_answer(is_answer));
         if has_answers || table.as_ref().is_some_and(|table| table.is_roster(previous.as_ref())) {
             notes.add(Note::ReadSheet, name);
-            all_attempts.extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
+            all_attempts
+                .extend(attempts.into_iter().map(|attempt| Attempt { line: lines_above + attempt.line, ..attempt }));
             previous = table;
         } else {
             notes.add(Note::SkippedSheet, name);

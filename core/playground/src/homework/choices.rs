@@ -43,13 +43,13 @@ impl Method {
 
     /// Returns the value by which the method compares `job` at time `at`, after it has run for `run` microseconds. Priorities are only tested for equality.
     fn rank(self, job: &Job, at: Time, run: u64) -> Fraction {
-let integer = |numerator| Fraction { numerator, denominator: 1 };
-match self {
-Self::Hrrn => Fraction { numerator: at.since(job.arrival).0 + job.burst.0, denominator: job.burst.0 },
-Self::Feedback | Self::Of(Discipline::Fcfs | Discipline::RoundRobin) => integer(job.arrival.0),
-Self::Of(Discipline::Sjf | Discipline::Srtf) => integer(job.burst.0 - run),
-Self::Of(Discipline::Edf) => integer(job.deadline.unwrap_or(Time::NEVER).0),
-Self::Of(_) => integer(job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned()))),
+        let integer = |numerator| Fraction { numerator, denominator: 1 };
+        match self {
+            Self::Hrrn => Fraction { numerator: at.since(job.arrival).0 + job.burst.0, denominator: job.burst.0 },
+            Self::Feedback | Self::Basic(Discipline::Fcfs | Discipline::RoundRobin) => integer(job.arrival.0),
+            Self::Basic(Discipline::Sjf | Discipline::Srtf) => integer(job.burst.0 - run),
+            Self::Basic(Discipline::Edf) => integer(job.deadline.unwrap_or(Time::NEVER).0),
+            Self::Basic(_) => integer(job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned()))),
         }
     }
 
@@ -58,7 +58,7 @@ Self::Of(_) => integer(job.priority.map_or(u64::MAX, |priority| u64::from(priori
         if self == Self::Feedback {
             return 0;
         }
-        if self != Self::Of(Discipline::RoundRobin) {
+        if self != Self::Basic(Discipline::RoundRobin) {
             return self.choices(jobs, schedule).iter().filter(|choice| choice.is_tie()).count();
         }
         let ends_a_quantum = |at: Time| {
@@ -75,7 +75,9 @@ impl Choice {
     fn is_tie(&self) -> bool {
         let Some((_, chosen)) = self.ready.iter().find(|(job, _)| *job == self.chosen) else { return false };
         let cross_product = |a: &Fraction, b: &Fraction| u128::from(a.numerator) * u128::from(b.denominator);
-self.ready.iter().any(|(job, other)| *job != self.chosen && cross_product(chosen, other) == cross_product(other, chosen))
+        self.ready
+            .iter()
+            .any(|(job, other)| *job != self.chosen && cross_product(chosen, other) == cross_product(other, chosen))
     }
 }
 

@@ -15,11 +15,11 @@ use crate::jobs::{Bar, Discipline, JobSet, Method, Solution};
 
 /// The difficulty of a table under some policies.
 pub struct Difficulty {
-    parts: Vec<Part>,
+    parts: Vec<PolicyDifficulty>,
 }
 
 /// The solution and difficulty of a table under one policy.
-/*>>PolicyDifficulty*/ struct Part {
+struct PolicyDifficulty {
     method: Method,
     shape: Shape,
     ties: usize,
@@ -37,8 +37,8 @@ struct Shape {
 
 impl Difficulty {
     /// Measures the difficulty of `set`. Returns `None` if a Gantt chart is too long to draw by hand.
-    /*>>new*/ pub fn of(set: &JobSet, methods: &[Method]) -> Option<Self> {
-        let parts = methods.iter().map(|method| Part::of(*method, set)).collect::<Option<_>>()?;
+    pub fn new(set: &JobSet, methods: &[Method]) -> Option<Self> {
+        let parts = methods.iter().map(|method| PolicyDifficulty::new(*method, set)).collect::<Option<_>>()?;
         Some(Self { parts })
     }
 
@@ -51,7 +51,7 @@ impl Difficulty {
     pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
         let mut solutions: Vec<Solution> = Vec::new();
         for original in &self.parts {
-            let part = Part::of(original.method, set)?;
+            let part = PolicyDifficulty::new(original.method, set)?;
             let loses_distinction = self.parts.iter().zip(&solutions).any(|(earlier, solution)| {
                 is_same_order(solution, &part.solution) && !is_same_order(&earlier.solution, &original.solution)
             });
@@ -64,8 +64,8 @@ impl Difficulty {
     }
 }
 
-impl Part {
-    /*>>new*/ fn of(method: Method, set: &JobSet) -> Option<Self> {
+impl PolicyDifficulty {
+    fn new(method: Method, set: &JobSet) -> Option<Self> {
         let jobs = &set.jobs;
         let rules = set.settings.rules;
         let solution = set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
@@ -78,7 +78,7 @@ impl Part {
             bars: schedule.bars.len(),
             gaps: schedule.bars.windows(2).filter(is_idle).count(),
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
-            late: if method == Method::Of(Discipline::Edf) { (0..jobs.len()).filter(is_late).count() } else { 0 },
+            late: if method == Method::Basic(Discipline::Edf) { (0..jobs.len()).filter(is_late).count() } else { 0 },
         };
         Some(Self { method, shape, ties: method.tie_count(jobs, rules, schedule), solution })
     }

@@ -34,7 +34,7 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
         let mut means = blank(lang.pick("Mean", "平均"));
         means[1] = "–".to_owned();
         rows.push(row("tr.means", &means));
-        part(homework, *method, vec![element("div.blank", Vec::new()), results(lang, rows)])
+        policy_section(homework, *method, vec![element("div.blank", Vec::new()), results(lang, rows)])
     };
     page(
         homework,
@@ -55,7 +55,7 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
         let is_plain = !sheet.set.has_io() && homework.settings.context_switch.is_zero();
         content.extend(choices(lang, *method, jobs, schedule).filter(|_| is_plain));
         content.push(results(lang, worked_solution(lang, &sheet.set, schedule)));
-        part(homework, *method, content)
+        policy_section(homework, *method, content)
     };
     let title = format!("{}{}", lang.pick("Answers: ", "参考答案："), homework.title);
     page(
@@ -123,20 +123,20 @@ fn page(homework: &Homework, sheet: &Sheet, title: &str, intro: &str, parts: Vec
 /// Builds the job table, without its empty columns.
 fn jobs(lang: Lang, set: &JobSet) -> Markup {
     let rows = rows_of(set);
-    let is_used = |column: &Column| rows.iter().any(|row| !row[column.place()].is_empty());
+    let is_used = |column: &Column| rows.iter().any(|row| !row[column.index()].is_empty());
     let columns: Vec<_> = Column::ALL.into_iter().filter(is_used).collect();
     let head: Vec<_> = columns.iter().map(|column| heading(*column, lang)).collect();
-    let cells = |cells: &[String; 5]| columns.iter().map(|column| cells[column.place()].clone()).collect::<Vec<_>>();
+    let cells = |cells: &[String; 5]| columns.iter().map(|column| cells[column.index()].clone()).collect::<Vec<_>>();
     table("table", &head, rows.iter().map(|values| row("tr", &cells(values))).collect())
 }
 
 /// Builds the section for one policy: its name, the conventions on which textbooks differ, and `content`.
-/*>>policy_section*/ fn part(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
+fn policy_section(homework: &Homework, method: Method, content: Vec<Markup>) -> Markup {
     let lang = homework.lang;
     let settings = &homework.settings;
     let rules = homework.settings.rules;
     let rule = match method {
-        Method::Of(Discipline::RoundRobin) => {
+        Method::Basic(Discipline::RoundRobin) => {
             let quantum = number(rules.quantum.0);
             let [english, chinese] = if rules.arrival_first { ["before", "前"] } else { ["after", "后"] };
             Some(lang.pick(
@@ -146,7 +146,7 @@ fn jobs(lang: Lang, set: &JobSet) -> Markup {
         }
         _ if method.has_priorities() => {
             let [english, chinese] = if rules.larger_first { ["larger", "大"] } else { ["smaller", "小"] };
-            let goes_back = settings.preempted_to_back && method == Method::Of(Discipline::PreemptivePriority);
+            let goes_back = settings.preempted_to_back && method == Method::Basic(Discipline::PreemptivePriority);
             let back = lang.pick(
                 " A job that was preempted or did I/O goes behind the others of its priority.",
                 "被抢占或做完 I/O 的作业排在同优先级的作业之后。",
@@ -154,7 +154,7 @@ fn jobs(lang: Lang, set: &JobSet) -> Markup {
             let first = lang.pick(format!("The {english} number goes first."), format!("数值{chinese}者优先。"));
             Some(first + if goes_back { back } else { "" })
         }
-        Method::Of(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => Some(
+        Method::Basic(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => Some(
             lang.pick("Jobs are compared by their next CPU burst.", "按下一段 CPU 时间比较作业的长短。").to_owned(),
         ),
         Method::Feedback => {
@@ -217,7 +217,8 @@ fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
     };
     for bar in &schedule.bars {
         let ready = solution.idle_until(jobs, Time(previous_end)).min(bar.start).0;
-        let gaps = [(lang.pick("idle", "空闲"), previous_end, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
+        let gaps =
+            [(lang.pick("idle", "空闲"), previous_end, ready), (lang.pick("switch", "切换"), ready, bar.start.0)];
         for (name, start, end) in gaps.into_iter().filter(|(_, start, end)| start < end) {
             add(text("i", name), start, end);
         }
@@ -231,7 +232,7 @@ fn gantt(lang: Lang, jobs: &[Job], solution: &Solution) -> Markup {
 fn choices(lang: Lang, method: Method, jobs: &[Job], schedule: &Schedule) -> Option<Markup> {
     let label = match method {
         Method::Hrrn => lang.pick("response ratios", "响应比"),
-        Method::Of(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
+        Method::Basic(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
         _ => return None,
     };
     let format_value = |&(job, Fraction { numerator, denominator }): &(usize, Fraction)| match method {

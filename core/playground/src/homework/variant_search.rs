@@ -42,14 +42,14 @@ struct Ranges {
 impl VariantSearch {
     /// Starts a search at `table`. Returns `None` if its [`Difficulty`] cannot be measured, because a Gantt chart is too long.
     pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
-        let difficulty = Difficulty::of(&table, methods)?;
+        let difficulty = Difficulty::new(&table, methods)?;
         let jobs = table.jobs.clone();
         let rng = Rng::stream(seed.into(), "homework");
         let solutions = difficulty.solutions();
         Some(Self {
             rng,
             difficulty,
-            ranges: Ranges::of(&table),
+            ranges: Ranges::from_table(&table),
             table,
             jobs,
             taken: vec![solutions.clone()],
@@ -141,7 +141,7 @@ impl VariantSearch {
 }
 
 impl Ranges {
-    /*>>from_table*/ fn of(table: &JobSet) -> Self {
+    fn from_table(table: &JobSet) -> Self {
         let jobs = &table.jobs;
         let step = time_step(table);
         let bounds = |field: fn(&Job) -> Option<u64>| {

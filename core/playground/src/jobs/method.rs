@@ -17,7 +17,7 @@ const WORD_MAX: usize = 64;
 #[non_exhaustive]
 pub enum Method {
     /// One of the basic textbook disciplines.
-    /*>>Basic*/ Of(Discipline),
+    Basic(Discipline),
     /// Highest response ratio next.
     Hrrn,
     /// A multilevel feedback queue.
@@ -84,7 +84,8 @@ impl Settings {
     /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. Settings that do not fit are stored only in the scenario.
     pub fn to_link_word(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
-        let word = table::rules_text(&self.rules) + &flags.iter().filter(|(is_set, _)| *is_set).map(|(_, suffix)| *suffix).collect::<String>();
+        let word = table::rules_text(&self.rules)
+            + &flags.iter().filter(|(is_set, _)| *is_set).map(|(_, suffix)| *suffix).collect::<String>();
         let with_levels = format!("{word};levels={}", Level::format_all(&self.levels));
         if with_levels.len() > WORD_MAX || self.levels == Self::from(self.rules).levels { word } else { with_levels }
     }
@@ -113,11 +114,12 @@ impl Settings {
             "sjf" | "srtf" => self.next_burst = values.flag("next_burst"),
             "priority" if values.flag("preemptive") => self.preempted_to_back = values.flag("preempted_to_back"),
             "mlfq" => {
-                let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::of(level, values.as_slice()) {
-                    LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
-                    LevelDiscipline::Fcfs => Level::Fcfs,
-                    LevelDiscipline::Sjf => Level::Sjf,
-                };
+                let level =
+                    |(quantum, level): (&Duration, usize)| match LevelDiscipline::for_level(level, values.as_slice()) {
+                        LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
+                        LevelDiscipline::Fcfs => Level::Fcfs,
+                        LevelDiscipline::Sjf => Level::Sjf,
+                    };
                 let levels: Vec<_> = values.durations("quantum").iter().zip(0..LEVELS_MAX).map(level).collect();
                 if !levels.is_empty() {
                     self.levels = levels;
@@ -130,8 +132,11 @@ impl Settings {
 
     fn feedback_params(&self) -> Vec<(&'static str, Value)> {
         let quantum = |level: &Level| if let Level::Quantum(quantum) = level { *quantum } else { Duration::SECOND };
-        let numbers =
-            |kind| Value::Integers((1..).zip(&self.levels).filter(|(_, level)| **level == kind).map(|(number, _)| number).collect());
+        let numbers = |kind| {
+            Value::Integers(
+                (1..).zip(&self.levels).filter(|(_, level)| **level == kind).map(|(number, _)| number).collect(),
+            )
+        };
         vec![
             ("num_queues", Value::Integer(self.levels.len() as i64)),
             ("quantum", Value::Durations(self.levels.iter().map(quantum).collect())),
@@ -145,28 +150,28 @@ impl Settings {
 impl Method {
     /// All methods. The order must not change, because the homework generated from a seed depends on it.
     pub const ALL: [Self; 9] = [
-        Self::Of(Discipline::Fcfs),
-        Self::Of(Discipline::Sjf),
-        Self::Of(Discipline::Srtf),
+        Self::Basic(Discipline::Fcfs),
+        Self::Basic(Discipline::Sjf),
+        Self::Basic(Discipline::Srtf),
         Self::Hrrn,
-        Self::Of(Discipline::RoundRobin),
-        Self::Of(Discipline::Priority),
-        Self::Of(Discipline::PreemptivePriority),
-        Self::Of(Discipline::Edf),
+        Self::Basic(Discipline::RoundRobin),
+        Self::Basic(Discipline::Priority),
+        Self::Basic(Discipline::PreemptivePriority),
+        Self::Basic(Discipline::Edf),
         Self::Feedback,
     ];
 
     /// Returns the method's identifier in links, command-line flags and tests.
     pub fn key(self) -> &'static str {
         match self {
-            Self::Of(discipline) => discipline.key(),
+            Self::Basic(discipline) => discipline.key(),
             Self::Hrrn => "hrrn",
             Self::Feedback => "mlfq",
         }
     }
 
     /// Returns the method whose [`Self::key`] is `key`, or abbreviates the scenario policy name `key`.
-    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
+    pub fn from_key(key: &str) -> Option<Self> {
         let key = Queue::ABBREVIATIONS.iter().find(|(_, name)| *name == key).map_or(key, |(short, _)| short);
         Self::ALL.into_iter().find(|method| method.key() == key)
     }
@@ -174,17 +179,19 @@ impl Method {
     /// Returns the method's full name for printed sheets.
     pub fn name(self, lang: Lang) -> &'static str {
         match self {
-            Self::Of(Discipline::Fcfs) => lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）"),
-            Self::Of(Discipline::Sjf) => {
+            Self::Basic(Discipline::Fcfs) => lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）"),
+            Self::Basic(Discipline::Sjf) => {
                 lang.pick("Shortest job first (SJF), not preemptive", "短作业优先（SJF，非抢占）")
             }
-            Self::Of(Discipline::Srtf) => lang.pick("Shortest remaining time first (SRTF)", "最短剩余时间优先（SRTF）"),
+            Self::Basic(Discipline::Srtf) => {
+                lang.pick("Shortest remaining time first (SRTF)", "最短剩余时间优先（SRTF）")
+            }
             Self::Feedback => lang.pick("Multilevel feedback queue (MLFQ)", "多级反馈队列（MLFQ）"),
             Self::Hrrn => lang.pick("Highest response ratio next (HRRN)", "高响应比优先（HRRN）"),
-            Self::Of(Discipline::RoundRobin) => lang.pick("Round robin (RR)", "时间片轮转（RR）"),
-            Self::Of(Discipline::Priority) => lang.pick("Priority, not preemptive", "非抢占式优先级调度"),
-            Self::Of(Discipline::PreemptivePriority) => lang.pick("Priority, preemptive", "抢占式优先级调度"),
-            Self::Of(Discipline::Edf) => {
+            Self::Basic(Discipline::RoundRobin) => lang.pick("Round robin (RR)", "时间片轮转（RR）"),
+            Self::Basic(Discipline::Priority) => lang.pick("Priority, not preemptive", "非抢占式优先级调度"),
+            Self::Basic(Discipline::PreemptivePriority) => lang.pick("Priority, preemptive", "抢占式优先级调度"),
+            Self::Basic(Discipline::Edf) => {
                 lang.pick("Earliest deadline first (EDF), preemptive", "最早截止时间优先（EDF，抢占）")
             }
         }
@@ -193,7 +200,7 @@ impl Method {
     /// Returns the closest discipline: one that needs the same columns and preempts similarly.
     pub fn discipline(self) -> Discipline {
         match self {
-            Self::Of(discipline) => discipline,
+            Self::Basic(discipline) => discipline,
             Self::Hrrn => Discipline::Sjf,
             Self::Feedback => Discipline::RoundRobin,
         }
@@ -201,7 +208,10 @@ impl Method {
 
     /// Returns whether a job with a smaller sort key immediately preempts the running job.
     pub(crate) fn preempts(self) -> bool {
-        matches!(self, Self::Feedback | Self::Of(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf))
+        matches!(
+            self,
+            Self::Feedback | Self::Basic(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf)
+        )
     }
 
     /// Returns whether the method compares priorities.
@@ -212,15 +222,17 @@ impl Method {
     pub(crate) fn policy(self, settings: &Settings) -> QueuePolicy {
         let Settings { rules, next_burst, preempted_to_back, .. } = *settings;
         let (key, params) = match self {
-            Self::Of(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) | Self::Hrrn => {
+            Self::Basic(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) | Self::Hrrn => {
                 (self.key(), Vec::new())
             }
-            Self::Of(Discipline::Sjf | Discipline::Srtf) => (self.key(), vec![("next_burst", Value::Flag(next_burst))]),
-            Self::Of(Discipline::RoundRobin) => (
+            Self::Basic(Discipline::Sjf | Discipline::Srtf) => {
+                (self.key(), vec![("next_burst", Value::Flag(next_burst))])
+            }
+            Self::Basic(Discipline::RoundRobin) => (
                 "round_robin",
                 vec![("quantum", Value::Duration(rules.quantum)), ("arrival_first", Value::Flag(rules.arrival_first))],
             ),
-            Self::Of(Discipline::PreemptivePriority) => (
+            Self::Basic(Discipline::PreemptivePriority) => (
                 "priority",
                 vec![("preemptive", Value::Flag(true)), ("preempted_to_back", Value::Flag(preempted_to_back))],
             ),

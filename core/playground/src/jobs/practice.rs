@@ -34,7 +34,7 @@ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
         let priority = priorities.swap_remove(rng.below(priorities.len() as u64) as usize);
         let deadline = arrival + burst + 1 + rng.below(10);
         let [priority, deadline] =
-            [(method.has_priorities(), priority as u64), (method == Method::Of(Discipline::Edf), deadline)]
+            [(method.has_priorities(), priority as u64), (method == Method::Basic(Discipline::Edf), deadline)]
                 .map(|(is_read, number)| if is_read { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];
         work += burst;
@@ -55,7 +55,7 @@ pub struct Slots {
 
 impl Slots {
     /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or too short slots.
-    /*>>from_solution*/ pub fn of(solution: &Solution) -> Option<Self> {
+    pub fn from_solution(solution: &Solution) -> Option<Self> {
         let bars = &solution.schedule.bars;
         let divides = |length: &u64| bars.iter().all(|bar| [bar.start, bar.end].iter().all(|at| at.0 % length == 0));
         let length = [1, 2, 4, 5].map(|parts| SECOND / parts).into_iter().find(divides)?;
@@ -71,7 +71,10 @@ impl Slots {
 
     /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and are skipped.
     pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
-        self.jobs.iter().zip(answer).position(|(correct, answered)| answered.is_some_and(|answered| answered != *correct))
+        self.jobs
+            .iter()
+            .zip(answer)
+            .position(|(correct, answered)| answered.is_some_and(|answered| answered != *correct))
     }
 }
 
@@ -91,7 +94,7 @@ pub struct QueueSnapshot {
 
 impl QueueSnapshot {
     /// Simulates `set` up to the time `at`. Returns `None` if the jobs cannot run.
-    /*>>new*/ pub fn of(set: &JobSet, method: Method, at: Time) -> Option<Self> {
+    pub fn new(set: &JobSet, method: Method, at: Time) -> Option<Self> {
         let mut session = Session::from_config(set.config(method)).ok()?;
         session.seek(at);
         let view = session.view();
@@ -103,7 +106,7 @@ impl QueueSnapshot {
             (job, key.and_then(|key| value(set, method, job, key)))
         };
         let mut ready: Vec<_> = worker.queue.tasks.iter().map(|task| (key(task.id), task.id)).collect();
-        if !matches!(method, Method::Of(Discipline::Fcfs | Discipline::RoundRobin)) {
+        if !matches!(method, Method::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
             ready.order_by_key(|entry| *entry);
         }
         // Without preemption, the running job's value matters only at the time when it is chosen.
@@ -128,9 +131,9 @@ fn chosen_key(session: &Session, at: Time) -> Option<i64> {
 /// Converts a queue's internal sort key to the value shown to the student.
 fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
     match method {
-        Method::Of(Discipline::Fcfs | Discipline::RoundRobin) => None,
-        Method::Of(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => Some(key as f64 / SECOND as f64),
-        Method::Of(Discipline::Priority | Discipline::PreemptivePriority) => set.jobs[job].priority.map(f64::from),
+        Method::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
+        Method::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => Some(key as f64 / SECOND as f64),
+        Method::Basic(Discipline::Priority | Discipline::PreemptivePriority) => set.jobs[job].priority.map(f64::from),
         Method::Hrrn => Some(-key as f64 / 1_000.0),
         Method::Feedback => Some((level_of(key) + 1) as f64),
     }

@@ -85,16 +85,17 @@ impl JobSet {
     }
 
     /// Recovers the jobs and the method from which `config` was built, if any. Settings that `config` does not record come from `settings`.
-    /*>>from_config*/ pub fn of(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
+    pub fn from_config(config: &RunConfig, mut settings: Settings) -> Option<(Self, Method)> {
         let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue) else { return None };
         settings.adopt_policy(queue);
         settings.context_switch = config.additions.context_switch;
         let method = Method::ALL.into_iter().find(|method| method.policy(&settings) == *queue)?;
         let io = (0..source.tasks.len()).map(|task| config.additions.io_bursts(0, task).to_vec()).collect();
         let mut set = Self { jobs: Vec::new(), io, settings };
-        let priority =
-            |task: &TaskSpec| task.priority.filter(|priority| *priority != LOWEST_PRIORITY).map(|priority| set.signed_priority(priority));
-        set.jobs = source.tasks.iter().map(|task| Job { priority: priority(task), ..Job::of(task) }).collect();
+        let priority = |task: &TaskSpec| {
+            task.priority.filter(|priority| *priority != LOWEST_PRIORITY).map(|priority| set.signed_priority(priority))
+        };
+        set.jobs = source.tasks.iter().map(|task| Job { priority: priority(task), ..Job::from_task(task) }).collect();
         // Require an exact round trip, or the scenario's other settings would be lost.
         (set.config(method) == *config).then_some((set, method))
     }

@@ -48,8 +48,13 @@ impl Column {
     pub const ALL: [Self; 5] = [Self::Name, Self::Arrival, Self::Burst, Self::Priority, Self::Deadline];
 
     /// Returns the column's index in a [`Row`].
-    /*>>index*/ pub fn place(self) -> usize {
+    pub fn index(self) -> usize {
         self as usize
+    }
+
+    /// The older name of [`Self::index`].
+    pub fn place(self) -> usize {
+        self.index()
     }
 }
 
@@ -78,7 +83,7 @@ fn read_rows(rows: &[Row], parse_bursts: fn(&str) -> Option<Bursts>) -> (Reading
     let mut faults = Vec::new();
     let mut io = Vec::new();
     for (index, row) in rows.iter().enumerate() {
-        let text = |column: Column| row[column.place()].trim();
+        let text = |column: Column| row[column.index()].trim();
         let mut fault = |column, fault| faults.push((index, column, fault));
         let mut time = |column| match micros(text(column)) {
             Some(micros) => Some(micros),
@@ -161,9 +166,9 @@ pub fn micros(text: &str) -> Option<u64> {
 /// Parses an integer priority, which spreadsheets may write as `2.0`.
 fn parse_priority(text: &str) -> Option<i32> {
     let text = text.replace(',', ".");
-    let digits = text
-        .split_once('.')
-        .map_or(text.as_str(), |(integer_part, fraction)| if fraction.bytes().all(|byte| byte == b'0') { integer_part } else { "" });
+    let digits = text.split_once('.').map_or(text.as_str(), |(integer_part, fraction)| {
+        if fraction.bytes().all(|byte| byte == b'0') { integer_part } else { "" }
+    });
     digits.trim().parse().ok().filter(|number: &i32| number.abs() < super::LOWEST_PRIORITY)
 }
 

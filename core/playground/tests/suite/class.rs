@@ -75,10 +75,14 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
         ),
     ] {
         let attempts = [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
-        let rows = attempts
-            .map(|((student, code), time)| row.replace('#', student).replace('%', &time.to_string()).replace('$', code));
+        let rows = attempts.map(|((student, code), time)| {
+            row.replace('#', student).replace('%', &time.to_string()).replace('$', code)
+        });
         let class = class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
-        let found = class.entries().iter().map(|entry| format!("{},{},{} {}", entry.name, entry.id, entry.mail, entry.exercise));
+        let found = class
+            .entries()
+            .iter()
+            .map(|entry| format!("{},{},{} {}", entry.name, entry.id, entry.mail, entry.exercise));
         let expected_entries = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
         assert_eq!(
             found.collect::<Vec<_>>(),

@@ -6,8 +6,8 @@ use switchyard_playground::jobs::practice::{self, QueueSnapshot, Slots};
 use switchyard_playground::jobs::table::{self, Row};
 use switchyard_playground::jobs::{Discipline, JobSet, Method, Schedule, Settings};
 
-const FCFS: Method = Method::Of(Discipline::Fcfs);
-const SRTF: Method = Method::Of(Discipline::Srtf);
+const FCFS: Method = Method::Basic(Discipline::Fcfs);
+const SRTF: Method = Method::Basic(Discipline::Srtf);
 
 fn job_set(rows: &[Row], settings: &str) -> JobSet {
     let (reading, io) = table::read_with_io(rows);
@@ -21,18 +21,22 @@ fn job_set(rows: &[Row], settings: &str) -> JobSet {
 
 fn schedule(text: &str, settings: &str, method: Method) -> Schedule {
     let set = job_set(&table::pasted(text), settings);
-    assert_eq!(JobSet::of(&set.config(method), set.settings.clone()), Some((set.clone(), method)), "a link carries it");
+    assert_eq!(
+        JobSet::from_config(&set.config(method), set.settings.clone()),
+        Some((set.clone(), method)),
+        "a link carries it"
+    );
     set.solve(method).unwrap().unwrap().schedule
 }
 
-/*>>completion_times*/ fn ends(text: &str, settings: &str, method: Method) -> Vec<u64> {
+fn completion_times(text: &str, settings: &str, method: Method) -> Vec<u64> {
     schedule(text, settings, method).times.iter().map(|times| times.end.0 / SECOND).collect()
 }
 
 #[test]
 fn the_feedback_queue_of_the_408_exam() {
-    assert_eq!(ends("A 0 8, B 1 4, C 5 1", "1;back", Method::Feedback), [13, 8, 6]);
-    assert_eq!(ends("A 0 8, B 1 4, C 5 1", "1", Method::Feedback), [13, 12, 6], "OSTEP's rule");
+    assert_eq!(completion_times("A 0 8, B 1 4, C 5 1", "1;back", Method::Feedback), [13, 8, 6]);
+    assert_eq!(completion_times("A 0 8, B 1 4, C 5 1", "1", Method::Feedback), [13, 12, 6], "OSTEP's rule");
     // 2019, question 27.
     assert_eq!(schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback).mean(|times| times.waiting), 15.0);
 }
@@ -40,8 +44,12 @@ fn the_feedback_queue_of_the_408_exam() {
 #[test]
 fn ostep_overlaps_io_by_taking_each_burst_for_a_job() {
     let jobs = "A 0 10 (10) 10 (10) 10 (10) 10 (10) 10\nB 0 50";
-    assert_eq!(ends(jobs, "1;burst", SRTF), [100, 90], "at 80 both have 10 left, and a tie costs no switch");
-    assert_eq!(ends(jobs, "1", SRTF).iter().max(), Some(&130));
+    assert_eq!(
+        completion_times(jobs, "1;burst", SRTF),
+        [100, 90],
+        "at 80 both have 10 left, and a tie costs no switch"
+    );
+    assert_eq!(completion_times(jobs, "1", SRTF).iter().max(), Some(&130));
 }
 
 #[test]
@@ -49,9 +57,9 @@ fn jobs_queue_for_devices_and_may_begin_and_end_with_io() {
     // 408 exam, 2016, question 24.
     let table = "作业,到达时间,输入时间,计算时间,输出时间\nJ1,0,2,3,4\nJ2,0,2,3,4\nJ3,0,2,3,4\n";
     assert_eq!(table::pasted(table)[0][2], "(输入 2) 3 (输出 4)");
-    assert_eq!(ends(table, "1", FCFS), [9, 13, 17]);
+    assert_eq!(completion_times(table, "1", FCFS), [9, 13, 17]);
     let overlapping = "Process,Arrival,CPU 1,I/O 1,CPU 2\nP1,0,3,2,2\nP2,1,2,4,1\n";
-    assert_eq!(ends(overlapping, "1", FCFS), [7, 10]);
+    assert_eq!(completion_times(overlapping, "1", FCFS), [7, 10]);
     assert_eq!(schedule(overlapping, "1", FCFS).mean(|times| times.waiting), 1.0, "I/O is no wait");
 }
 
@@ -85,14 +93,14 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
     for (seed, method) in (1..=27).zip(Method::ALL.into_iter().cycle()) {
         let mut set = job_set(&practice::table(seed, seed % 2 == 0, method), "2");
         set.settings.context_switch = Duration::from_secs((seed > 18).into());
-        let slots = Slots::of(&set.solve(method).unwrap().unwrap()).unwrap();
+        let slots = Slots::from_solution(&set.solve(method).unwrap().unwrap()).unwrap();
         let correct: Vec<_> = slots.jobs.iter().copied().map(Some).collect();
         assert_eq!(slots.first_wrong(&correct), None);
         for (slot, job) in slots.jobs.iter().enumerate() {
             let mut answer = correct.clone();
             answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOB_COUNT)));
             assert_eq!(slots.first_wrong(&answer), Some(slot));
-            let running = QueueSnapshot::of(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
+            let running = QueueSnapshot::new(&set, method, slots.start(slot)).unwrap().running.map(|(job, _)| job);
             assert!(running == *job || job.is_none() && seed > 18, "seed {seed}, slot {slot}");
         }
     }
@@ -102,18 +110,22 @@ fn practice_finds_any_wrong_slot_and_knows_who_runs_there() {
 #[test]
 fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
     let set = job_set(&table::pasted("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
-    let snapshot =
-        |method, at: u64| QueueSnapshot::of(&set, method, Time(at * SECOND)).map(|state| (state.running.unwrap(), state.ready));
+    let snapshot = |method, at: u64| {
+        QueueSnapshot::new(&set, method, Time(at * SECOND)).map(|state| (state.running.unwrap(), state.ready))
+    };
     assert_eq!(snapshot(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
     assert_eq!(snapshot(Method::Hrrn, 8), Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))])));
-    assert_eq!(snapshot(Method::Of(Discipline::RoundRobin), 4), Some(((2, None), vec![(0, None), (3, None), (1, None)])));
+    assert_eq!(
+        snapshot(Method::Basic(Discipline::RoundRobin), 4),
+        Some(((2, None), vec![(0, None), (3, None), (1, None)]))
+    );
 }
 
 #[test]
 fn a_gap_in_the_chart_is_idle_only_while_no_job_is_ready() {
     let mut set = job_set(&table::pasted("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
     set.settings.context_switch = Duration::SECOND;
-    let solution = set.solve(Method::Of(Discipline::Fcfs)).unwrap().unwrap();
+    let solution = set.solve(Method::Basic(Discipline::Fcfs)).unwrap().unwrap();
     let idle_until = |bar: &switchyard_playground::jobs::Bar| solution.idle_until(&set.jobs, bar.end).0 / SECOND;
     // B is ready when A leaves at 2, A is back at 6, and C arrives at 20.
     assert_eq!(solution.schedule.bars[..3].iter().map(idle_until).collect::<Vec<_>>(), [2, 6, 20]);

@@ -16,7 +16,7 @@ fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
     rows.iter().map(job).collect()
 }
 
-/*>>five_jobs*/ fn five() -> Vec<Job> {
+fn five_jobs() -> Vec<Job> {
     jobs(&[
         ("P1", 0, 8, Some(3)),
         ("P2", 1, 4, Some(1)),
@@ -35,7 +35,7 @@ fn means(plan: &Plan) -> [f64; 3] {
 #[test]
 fn mean_times_match_a_manual_calculation() {
     let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
-    let means_under = |discipline, rules| means(&Plan { jobs: five(), discipline, rules });
+    let means_under = |discipline, rules| means(&Plan { jobs: five_jobs(), discipline, rules });
     assert_eq!(means_under(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
     assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
     assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
@@ -48,7 +48,7 @@ fn mean_times_match_a_manual_calculation() {
 
 #[test]
 fn the_bars_are_the_gantt_chart_of_the_book() {
-    let plan = Plan { jobs: five(), discipline: Discipline::Srtf, rules: Rules::default() };
+    let plan = Plan { jobs: five_jobs(), discipline: Discipline::Srtf, rules: Rules::default() };
     let schedule = plan.schedule().unwrap().unwrap();
     let bars: Vec<_> =
         schedule.bars.iter().map(|bar| (bar.job + 1, bar.start.0 / 1_000_000, bar.end.0 / 1_000_000)).collect();
@@ -69,17 +69,17 @@ fn a_scenario_carries_its_jobs() {
     for discipline in Discipline::ALL {
         for larger_first in [false, true] {
             let rules = Rules { quantum: Duration::from_secs(3), arrival_first: false, larger_first };
-            let mut jobs = five();
+            let mut jobs = five_jobs();
             jobs[1].priority = None;
             jobs[2].deadline = Some(Time(20_000_000));
             let plan = Plan { jobs, discipline, rules };
             let scenario = plan.scenario();
             assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
-            assert_eq!(Plan::of(&scenario, rules).as_ref(), Some(&plan), "{discipline:?}");
+            assert_eq!(Plan::from_scenario(&scenario, rules).as_ref(), Some(&plan), "{discipline:?}");
         }
     }
     let other = switchyard_session::builtin::scenario("convoy-fcfs").unwrap();
-    assert_eq!(Plan::of(&other, Rules::default()), None);
+    assert_eq!(Plan::from_scenario(&other, Rules::default()), None);
 }
 
 /// Returns each pasted row with its cells joined by spaces.
@@ -142,5 +142,5 @@ fn rules_round_trip_through_a_short_link_value() {
 #[test]
 fn a_tiny_quantum_exceeds_the_step_limit() {
     let rules = Rules { quantum: Duration(1), ..Rules::default() };
-    assert_eq!(Plan { jobs: five(), discipline: Discipline::RoundRobin, rules }.schedule(), Ok(None));
+    assert_eq!(Plan { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }.schedule(), Ok(None));
 }

@@ -43,7 +43,7 @@ struct Model<'a> {
 }
 
 impl Model<'_> {
-    /*>>remaining_cpu*/ fn left(&self, job: usize, count: usize) -> i64 {
+    fn remaining_cpu(&self, job: usize, count: usize) -> i64 {
         let bursts = self.jobs[job].bursts.iter().take(count);
         bursts.map(|burst| if let Burst::Cpu(ticks) = burst { *ticks as i64 } else { 0 }).sum()
     }
@@ -52,9 +52,9 @@ impl Model<'_> {
     fn key(&self, job: usize) -> i64 {
         match self.method.discipline() {
             _ if self.method == Method::Feedback => self.jobs[job].level as i64,
-            Discipline::Sjf | Discipline::Srtf if self.settings.next_burst => self.left(job, 1),
+            Discipline::Sjf | Discipline::Srtf if self.settings.next_burst => self.remaining_cpu(job, 1),
             Discipline::Sjf => self.jobs[job].work as i64,
-            Discipline::Srtf => self.left(job, usize::MAX),
+            Discipline::Srtf => self.remaining_cpu(job, usize::MAX),
             _ if self.method.has_priorities() && self.settings.rules.larger_first => -self.jobs[job].priority,
             _ if self.method.has_priorities() => self.jobs[job].priority,
             _ => 0,
@@ -64,7 +64,7 @@ impl Model<'_> {
     fn level(&self, job: usize) -> Level {
         match self.method {
             Method::Feedback => self.settings.levels[self.jobs[job].level],
-            Method::Of(Discipline::RoundRobin) => Level::Quantum(self.settings.rules.quantum),
+            Method::Basic(Discipline::RoundRobin) => Level::Quantum(self.settings.rules.quantum),
             _ => Level::Fcfs,
         }
     }
@@ -75,7 +75,7 @@ impl Model<'_> {
             discipline => matches!(discipline, Discipline::Fcfs | Discipline::RoundRobin),
         };
         let tie = |job: usize| match self.level(job) {
-            Level::Sjf => (self.left(job, usize::MAX), self.jobs[job].arrival, job),
+            Level::Sjf => (self.remaining_cpu(job, usize::MAX), self.jobs[job].arrival, job),
             _ if is_fifo => (0, 0, 0),
             _ => (0, self.jobs[job].arrival, job),
         };
@@ -83,7 +83,7 @@ impl Model<'_> {
     }
 
     /// Starts the next burst of a job that has arrived or finished a burst, or else completes the job.
-    /*>>advance_job*/ fn go_on(&mut self, job: usize) {
+    fn advance_job(&mut self, job: usize) {
         match self.jobs[job].bursts.first().copied() {
             None => self.jobs[job].end = self.now,
             Some(Burst::Cpu(_)) => self.ready.push(job),
@@ -112,15 +112,17 @@ impl Model<'_> {
         }
         if is_over || is_expired {
             self.running = None;
-            self.go_on(job);
+            self.advance_job(job);
         }
     }
 
     fn choose(&mut self) {
         let Some(head) = self.head() else { return };
         if let Some((job, _)) = self.running {
-            let preempts =
-                matches!(self.method, Method::Feedback | Method::Of(Discipline::Srtf | Discipline::PreemptivePriority));
+            let preempts = matches!(
+                self.method,
+                Method::Feedback | Method::Basic(Discipline::Srtf | Discipline::PreemptivePriority)
+            );
             if !preempts || self.key(head) >= self.key(job) {
                 return;
             }
@@ -144,13 +146,13 @@ impl Model<'_> {
         }
         for job in 0..self.jobs.len() {
             if self.jobs[job].arrival == self.now {
-                self.go_on(job);
+                self.advance_job(job);
             }
         }
         while let Some(index) = self.io.iter().position(|(_, end)| *end == self.now) {
             let (job, _) = self.io.remove(index);
             self.jobs[job].bursts.remove(0);
-            self.go_on(job);
+            self.advance_job(job);
         }
         self.end_turn();
         self.choose();
@@ -184,14 +186,19 @@ fn draw_job(rng: &mut Rng) -> (Job, Row) {
     let work = bursts.iter().map(|burst| if let Burst::Cpu(ticks) = burst { *ticks } else { 0 }).sum();
     let arrival = rng.below(10);
     let priority = rng.below(3) as i64;
-    let row =
-        [String::new(), arrival.to_string(), bursts.iter().map(format_burst).collect(), priority.to_string(), String::new()];
+    let row = [
+        String::new(),
+        arrival.to_string(),
+        bursts.iter().map(format_burst).collect(),
+        priority.to_string(),
+        String::new(),
+    ];
     (Job { arrival, priority, bursts, work, ..Job::default() }, row)
 }
 
 #[test]
 fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
-    let is_modelled = |method: &Method| ![Method::Hrrn, Method::Of(Discipline::Edf)].contains(method);
+    let is_modelled = |method: &Method| ![Method::Hrrn, Method::Basic(Discipline::Edf)].contains(method);
     let methods: Vec<_> = Method::ALL.into_iter().filter(is_modelled).collect();
     let mut differences = Vec::new();
     for seed in 0..1_000 {
@@ -216,10 +223,12 @@ fn a_thousand_random_tables_with_bursts_devices_and_switches_equal_the_model() {
             schedule.bars.iter().find(|bar| (bar.start.0..bar.end.0).contains(&(tick * SECOND))).map(|bar| bar.job)
         };
         let (actual, expected): (Vec<_>, Vec<_>) = ticks.map(|tick| (ran(tick), model.tick())).unzip();
-        if actual != expected || !schedule.times.iter().map(|times| times.end.0 / SECOND).eq(model.jobs.iter().map(|job| job.end))
+        if actual != expected
+            || !schedule.times.iter().map(|times| times.end.0 / SECOND).eq(model.jobs.iter().map(|job| job.end))
         {
-            let [actual, expected] = [actual, expected]
-                .map(|timeline| timeline.iter().map(|job| job.map_or(".".to_owned(), |job| job.to_string())).collect::<String>());
+            let [actual, expected] = [actual, expected].map(|timeline| {
+                timeline.iter().map(|job| job.map_or(".".to_owned(), |job| job.to_string())).collect::<String>()
+            });
             differences.push(format!(
                 "seed {seed}, {} {} {context_switch}: {rows:?}\n{actual}\n{expected}",
                 method.key(),

@@ -31,7 +31,11 @@ pub struct Gcra {
 impl Gcra {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
-        Self { interval: values.duration("interval"), tolerance: values.duration("tolerance"), theoretical_arrival: Time::ZERO }
+        Self {
+            interval: values.duration("interval"),
+            tolerance: values.duration("tolerance"),
+            theoretical_arrival: Time::ZERO,
+        }
     }
 
     /// Handles an arrival and returns how much too early it is. Zero means that it is admitted.

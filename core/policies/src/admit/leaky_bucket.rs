@@ -15,7 +15,11 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts.")],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(Bucket { gap: 1e6 / values.real("rate"), queue: values.count("queue").into(), next_departure: 0.0 })
+        Box::new(Bucket {
+            gap: 1e6 / values.real("rate"),
+            queue_limit: values.count("queue").into(),
+            next_departure: 0.0,
+        })
     },
 };
 
@@ -23,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 #[derive(Clone)]
 struct Bucket {
     gap: f64,
-    /*>>queue_limit*/ queue: f64,
+    queue_limit: f64,
     /// Earliest time at which the next attempt may leave.
     next_departure: f64,
 }
@@ -32,7 +36,7 @@ impl Admitter for Bucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         let now = arrival.now.0 as f64;
         let delay = (self.next_departure - now).max(0.0);
-        if delay / self.gap > self.queue + 1e-9 {
+        if delay / self.gap > self.queue_limit + 1e-9 {
             return Err(Failure::RateLimited);
         }
         self.next_departure = now + delay + self.gap;
@@ -41,7 +45,7 @@ impl Admitter for Bucket {
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
         let gaps = (self.next_departure - arrival.now.0 as f64) / self.gap;
-        Some([(gaps - 1e-9).max(0.0).floor(), self.queue])
+        Some([(gaps - 1e-9).max(0.0).floor(), self.queue_limit])
     }
 }
 

@@ -29,7 +29,12 @@ pub struct Bucket {
 impl Bucket {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
-        Self { rate: values.real("rate"), burst: values.real("burst"), refilled_at: Time::ZERO, tokens: values.real("burst") }
+        Self {
+            rate: values.real("rate"),
+            burst: values.real("burst"),
+            refilled_at: Time::ZERO,
+            tokens: values.real("burst"),
+        }
     }
 
     /// Takes `cost` tokens. If there are too few, the error holds the microseconds until there are enough, or `None` if `cost` exceeds the bucket size.

@@ -80,9 +80,9 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             algorithm: values.choice("algorithm"),
             epsilon: values.real("epsilon"),
             discount: values.real("discount"),
-            ask_counts: vec![0; balancers.len()],
+            decision_counts: vec![0; balancers.len()],
             arms: Arms::new(balancers.len()),
-            open: BTreeMap::new(),
+            unfinished: BTreeMap::new(),
             balancers,
         })
     },
@@ -94,10 +94,10 @@ struct Bandit {
     discount: f64,
     balancers: Vec<Box<dyn Balancer>>,
     /// Number of decisions made by each arm.
-    /*>>decision_counts*/ ask_counts: Vec<u64>,
+    decision_counts: Vec<u64>,
     arms: Arms,
     /// The deciding arm and the work of each unfinished task.
-    /*>>unfinished*/ open: BTreeMap<TaskId, (usize, Duration)>,
+    unfinished: BTreeMap<TaskId, (usize, Duration)>,
 }
 
 /// Reward statistics of a set of arms.
@@ -196,8 +196,8 @@ fn normal(rng: &mut Rng) -> f64 {
 
 impl Bandit {
     fn next(&self, rng: &mut Rng) -> usize {
-        let unrewarded = (0..self.ask_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
-        if let Some(least_used) = unrewarded.min_by_key(|arm| self.ask_counts[*arm]) {
+        let unrewarded = (0..self.decision_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
+        if let Some(least_used) = unrewarded.min_by_key(|arm| self.decision_counts[*arm]) {
             return least_used;
         }
         match self.algorithm {
@@ -215,14 +215,14 @@ impl Balancer for Bandit {
             Context { now: cx.now, rng: &mut *cx.rng, distance: cx.distance, kilometres: cx.kilometres, why: None };
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.note(node, arm as i64 + 1);
-        self.ask_counts[arm] += 1;
-        self.open.insert(request.task, (arm, request.work));
+        self.decision_counts[arm] += 1;
+        self.unfinished.insert(request.task, (arm, request.work));
         Some(node)
     }
 
     fn finished(&mut self, now: Time, node: NodeId, task: TaskId, response: Option<Duration>) {
         self.balancers.iter_mut().for_each(|balancer| balancer.finished(now, node, task, response));
-        if let (Some((arm, work)), Some(response)) = (self.open.remove(&task), response) {
+        if let (Some((arm, work)), Some(response)) = (self.unfinished.remove(&task), response) {
             let reward = work.0.max(1) as f64 / response.0.max(1) as f64;
             self.arms.reward(arm, reward.min(1.0), self.discount);
         }
@@ -231,9 +231,9 @@ impl Balancer for Bandit {
     fn boxed_clone(&self) -> Box<dyn Balancer> {
         Box::new(Self {
             balancers: self.balancers.iter().map(|balancer| balancer.boxed_clone()).collect(),
-            ask_counts: self.ask_counts.clone(),
+            decision_counts: self.decision_counts.clone(),
             arms: self.arms.clone(),
-            open: self.open.clone(),
+            unfinished: self.unfinished.clone(),
             ..*self
         })
     }

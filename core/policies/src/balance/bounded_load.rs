@@ -25,7 +25,8 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        let ring = RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64);
+        let ring =
+            RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64);
         Box::new(BoundedLoad { factor: factor(values), ring })
     },
 };

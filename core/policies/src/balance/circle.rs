@@ -1,8 +1,8 @@
 //! The ring of a hashing balancer, for drawing. Positions are fractions of a full circle, whatever the width of the hash.
 
 use super::hash::{CRC32, RingHash};
-use super::ring::{POINTS_MAX, Ring};
 use super::hash_fallback::in_service;
+use super::ring::{POINTS_MAX, Ring};
 use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
 use switchyard_base::ids::NodeId;
 
@@ -17,7 +17,7 @@ pub struct Circle {
 
 impl Circle {
     /// Builds the ring of `policy` for `nodes`. Returns `None` if the balancer has no ring.
-    /*>>from_policy*/ pub fn of(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
+    pub fn from_policy(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
         let members = in_service(nodes);
         if policy.key() == ketama::ENTRY.key {
             return Some(Self { ring: ketama::ring(&members), hash: None });

@@ -3,8 +3,8 @@
 //! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. A node's first point is the crc32 of its host, a zero byte and its port; each further point is that CRC continued over the four little-endian bytes of the previous point. If points collide, only the first is kept. A key belongs to the first point at or after its crc32. A node's points do not depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every node's count is scaled down.
 
 use super::hash::CRC32;
-use super::ring::{POINTS_MAX, Point, Ring};
 use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
+use super::ring::{POINTS_MAX, Point, Ring};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
@@ -47,7 +47,8 @@ pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let total_points: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();
     for node in members {
-        let count = if total_points <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / total_points).max(1) };
+        let count =
+            if total_points <= POINTS_MAX { points(node) } else { (points(node) * POINTS_MAX / total_points).max(1) };
         ring.extend(point_hashes(&node.name, count).map(|at| Point { at, node: node.id }));
     }
     Ring::without_collisions(ring)
@@ -101,7 +102,8 @@ mod tests {
     /// The expected values were recorded from nginx: the first picks of 200 keys on three servers, and the number of keys that move from four servers to three or five.
     #[test]
     fn keys_go_where_nginx_sends_them_and_few_move() {
-        let first_picks: String = picks(&servers(3)).iter().take(30).map(|node| char::from(b'a' + *node as u8)).collect();
+        let first_picks: String =
+            picks(&servers(3)).iter().take(30).map(|node| char::from(b'a' + *node as u8)).collect();
         assert_eq!(first_picks, "aabcacaccbacbcbaabbbabbaacacba");
         let four = picks(&servers(4));
         let moved: Vec<_> = four.iter().zip(picks(&servers(3))).filter(|(a, b)| *a != b).collect();
@@ -143,7 +145,12 @@ mod tests {
         let ring = ring(&nodes(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
         let point_count = |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
         assert!(ring.points().len() as u64 <= POINTS_MAX + 1);
-        assert!((POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&point_count(0)), "{} {}", point_count(0), point_count(2));
+        assert!(
+            (POINTS_MAX / 2 - 1_000..=POINTS_MAX / 2).contains(&point_count(0)),
+            "{} {}",
+            point_count(0),
+            point_count(2)
+        );
         assert!(point_count(2) == 1, "{} {}", point_count(0), point_count(2));
     }
 }

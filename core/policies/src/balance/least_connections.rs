@@ -31,7 +31,7 @@ struct LeastConnections {
     round_robin: RoundRobinState,
     /// Index of the nodes by load. While it exists, it holds the credits instead of `round_robin`.
     index: Option<LoadTiers>,
-    /*>>scan_count*/ passes: u32,
+    scan_count: u32,
 }
 
 impl LeastConnections {
@@ -60,7 +60,7 @@ impl LeastConnections {
 
 impl Balancer for LeastConnections {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        self.passes = 0;
+        self.scan_count = 0;
         if let Some(index) = self.index.take() {
             self.round_robin.credits = index.into_credits();
         }
@@ -68,8 +68,8 @@ impl Balancer for LeastConnections {
     }
 
     fn pick_after(&mut self, cx: &mut Context, _: &Request, nodes: &[NodeState], changed: &[NodeId]) -> Option<NodeId> {
-        if self.passes < INDEX_AFTER {
-            self.passes += 1;
+        if self.scan_count < INDEX_AFTER {
+            self.scan_count += 1;
             return self.pick_by_scan(cx, nodes);
         }
         let index = self.index.get_or_insert_with(|| LoadTiers::new(nodes, &self.round_robin.credits));

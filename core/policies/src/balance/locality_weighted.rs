@@ -20,7 +20,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(LocalityWeighted { factor: percent(values.real("overprovisioning_factor")), threshold: values.integer("healthy_panic_threshold") as u64 })
+        Box::new(LocalityWeighted {
+            factor: percent(values.real("overprovisioning_factor")),
+            threshold: values.integer("healthy_panic_threshold") as u64,
+        })
     },
 };
 
@@ -33,7 +36,7 @@ struct LocalityWeighted {
 }
 
 impl LocalityWeighted {
-    /*>>is_in_panic_mode*/ fn panics(&self, localities: &[Locality]) -> bool {
+    fn is_in_panic_mode(&self, localities: &[Locality]) -> bool {
         let sum = |count: fn(&Locality) -> u64| localities.iter().map(count).sum::<u64>();
         let up = sum(|locality| locality.up_count);
         let nodes = sum(|locality| locality.node_count);
@@ -60,7 +63,7 @@ impl LocalityWeighted {
 impl Balancer for LocalityWeighted {
     fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let localities = localities(nodes);
-        if self.panics(&localities) {
+        if self.is_in_panic_mode(&localities) {
             return least_loaded(cx, nodes, |_| true);
         }
         let region = self.draw(cx, &localities)?;

@@ -24,7 +24,9 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         kind: ParamKind::Integer { min: 2, max: 655_373, default: 65_537 },
     }],
     build: |values| {
-        let slots = (values.by_key(ENTRY.params).integer("table_size") as u64..).find(|size| is_prime(*size)).expect("there is always a larger prime");
+        let slots = (values.by_key(ENTRY.params).integer("table_size") as u64..)
+            .find(|size| is_prime(*size))
+            .expect("there is always a larger prime");
         Box::new(Maglev { slots, members: MemberSnapshot::default(), table: Arc::default() })
     },
 };

@@ -3,8 +3,8 @@
 //! The model is nginx's `hash $key`, which agrees with Cache::Memcached: h = (crc32(key) >> 16) & 0x7fff. With the weights laid end to end, h modulo their sum falls into the interval of one node. This is even and cheap, and the baseline for consistent hashing: when the sum changes nearly every key moves, (n − 1) / n of them from n nodes to n − 1. A node that is down keeps its interval. Each of up to 20 retries adds the hash of the attempt number and the key to h, and after that the choice falls back to `smooth_weighted_round_robin`.
 
 use super::hash::CRC32;
-use super::smooth_weighted_round_robin::RoundRobinState;
 use super::hash_fallback::in_service;
+use super::smooth_weighted_round_robin::RoundRobinState;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure};
@@ -100,7 +100,8 @@ mod tests {
         let after = picks(&four);
         let pairs = || before.chars().zip(after.chars());
         assert!(pairs().all(|(a, b)| if a == 'c' { b != 'c' } else { a == b }));
-        let moved_counts: Vec<_> = ['a', 'b', 'd'].map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count()).into();
+        let moved_counts: Vec<_> =
+            ['a', 'b', 'd'].map(|node| pairs().filter(|(a, b)| *a == 'c' && *b == node).count()).into();
         assert!(moved_counts.iter().all(|count| *count > 5), "{moved_counts:?}");
     }
 

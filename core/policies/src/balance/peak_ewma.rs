@@ -65,18 +65,18 @@ struct PeakEwma {
 struct Average {
     micros: f64,
     /// Time of the last update.
-    /*>>updated_at*/ at: Time,
+    updated_at: Time,
 }
 
 impl Average {
     fn observe(&mut self, now: Time, micros: f64, decay: Duration, peak: bool) {
-        let old_weight = libm::exp(-(now.since(self.at).0 as f64) / decay.0 as f64);
+        let old_weight = libm::exp(-(now.since(self.updated_at).0 as f64) / decay.0 as f64);
         self.micros = if peak && micros > self.micros || self.micros == 0.0 {
             micros
         } else {
             self.micros * old_weight + micros * (1.0 - old_weight)
         };
-        self.at = now;
+        self.updated_at = now;
     }
 }
 
@@ -144,7 +144,7 @@ mod tests {
 
     const DECAY: Duration = Duration::from_secs(10);
 
-    /*>>average_after*/ fn after(observations: &[(u64, f64)], peak: bool) -> f64 {
+    fn average_after(observations: &[(u64, f64)], peak: bool) -> f64 {
         let mut average = Average::default();
         for (second, micros) in observations {
             average.observe(Time(second * SECOND), *micros, DECAY, peak);
@@ -156,10 +156,10 @@ mod tests {
     #[test]
     fn a_peak_counts_at_once_and_fades_with_the_decay() {
         let assert_near = |actual: f64, expected: f64| assert!((actual - expected).abs() < 1e-3, "{actual} {expected}");
-        assert_near(after(&[(0, 100.0), (10, 500.0)], true), 500.0);
-        assert_near(after(&[(0, 500.0), (10, 100.0)], true), 500.0 * 0.367_879_441 + 100.0 * 0.632_120_559);
-        assert_near(after(&[(0, 500.0), (20, 0.0)], true), 500.0 * 0.135_335_283);
-        assert_near(after(&[(0, 100.0), (10, 500.0)], false), 100.0 * 0.367_879_441 + 500.0 * 0.632_120_559);
+        assert_near(average_after(&[(0, 100.0), (10, 500.0)], true), 500.0);
+        assert_near(average_after(&[(0, 500.0), (10, 100.0)], true), 500.0 * 0.367_879_441 + 100.0 * 0.632_120_559);
+        assert_near(average_after(&[(0, 500.0), (20, 0.0)], true), 500.0 * 0.135_335_283);
+        assert_near(average_after(&[(0, 100.0), (10, 500.0)], false), 100.0 * 0.367_879_441 + 500.0 * 0.632_120_559);
     }
 
     #[test]

@@ -31,7 +31,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(PowerOfDChoices { choices: values.integer("choices") as usize, replacement: values.flag("replacement") })
+        Box::new(PowerOfDChoices {
+            choices: values.integer("choices") as usize,
+            replacement: values.flag("replacement"),
+        })
     },
 };
 

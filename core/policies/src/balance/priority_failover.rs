@@ -21,7 +21,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(PriorityFailover { factor: percent(values.real("overprovisioning_factor")), threshold: values.integer("healthy_panic_threshold") as u64 })
+        Box::new(PriorityFailover {
+            factor: percent(values.real("overprovisioning_factor")),
+            threshold: values.integer("healthy_panic_threshold") as u64,
+        })
     },
 };
 

@@ -3,8 +3,8 @@
 //! Envoy's ring hash, after Karger et al., *Consistent Hashing and Random Trees* (1997). Point i of a node lies at the hash of its name, `_` and i. Points are allotted by weight so that the lightest node has a whole number of them and the total is at least `minimum_ring_size`. The floating-point arithmetic is Envoy's, so the rings are identical. With V points per node the loads differ by about 1 / √V of their mean. Because the ring has a minimum size, the other nodes gain points when one is removed, so a few of their keys move too (unlike with `ketama`). An ineligible node is skipped but keeps its points. No ring has more than 2²⁰ points.
 
 use super::hash::{HASHES, RingHash};
-use super::ring::{POINTS_MAX, Point, Ring};
 use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
+use super::ring::{POINTS_MAX, Point, Ring};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -32,7 +32,10 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     params: &[HASH, MINIMUM_RING_SIZE],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(RingHashing::new(RingHash::from_index(values.choice("hash")), values.integer("minimum_ring_size") as u64))
+        Box::new(RingHashing::new(
+            RingHash::from_index(values.choice("hash")),
+            values.integer("minimum_ring_size") as u64,
+        ))
     },
 };
 
@@ -101,7 +104,7 @@ mod tests {
     use super::*;
     use crate::balance::test_driver::{Driver, keyed_request, nodes};
 
-    /*>>ring_points*/ fn places(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
+    fn ring_points(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
         let hosts: Vec<_> = (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
         ring(hash, &hosts, minimum, POINTS_MAX).points().iter().map(|point| (point.at, point.node.0)).collect()
     }
@@ -111,11 +114,11 @@ mod tests {
     fn rings_match_envoy() {
         let hosts = [80, 81, 82, 83, 84, 85].map(|port| format!("127.0.0.1:{port}"));
         let hosts: Vec<_> = hosts.iter().map(|host| (host.as_str(), 1)).collect();
-        let murmur = places(RingHash::Murmur2, &hosts, 12);
+        let murmur = ring_points(RingHash::Murmur2, &hosts, 12);
         assert_eq!(murmur.iter().map(|(_, node)| *node).collect::<Vec<_>>(), [5, 3, 4, 1, 2, 4, 1, 2, 3, 0, 5, 0]);
         assert_eq!(murmur[7].0, 10_150_910_876_324_007_731);
         assert_eq!(
-            places(RingHash::XxHash64, &hosts[..2], 3),
+            ring_points(RingHash::XxHash64, &hosts[..2], 3),
             [
                 (5_454_692_015_285_649_509, 0),
                 (7_859_399_908_942_313_493, 1),
@@ -124,16 +127,17 @@ mod tests {
             ],
         );
         let weighted = [("127.0.0.1:90", 1), ("127.0.0.1:91", 2), ("127.0.0.1:92", 3)];
-        let weighted: Vec<_> = places(RingHash::XxHash64, &weighted, 6).into_iter().map(|(_, node)| node).collect();
+        let weighted: Vec<_> =
+            ring_points(RingHash::XxHash64, &weighted, 6).into_iter().map(|(_, node)| node).collect();
         assert_eq!(weighted, [2, 2, 1, 1, 2, 0]);
     }
 
     #[test]
     fn a_node_of_weight_0_has_no_points_and_the_ring_is_no_larger_than_allowed() {
-        assert!(places(RingHash::XxHash64, &[("a", 1), ("b", 0)], 9).iter().all(|(_, node)| *node == 0));
-        assert_eq!(places(RingHash::XxHash64, &[], 9), []);
-        assert_eq!(places(RingHash::XxHash64, &[("a", 0)], 9), []);
-        let lopsided = places(RingHash::XxHash64, &[("a", 1), ("b", 4_000_000)], 1_024);
+        assert!(ring_points(RingHash::XxHash64, &[("a", 1), ("b", 0)], 9).iter().all(|(_, node)| *node == 0));
+        assert_eq!(ring_points(RingHash::XxHash64, &[], 9), []);
+        assert_eq!(ring_points(RingHash::XxHash64, &[("a", 0)], 9), []);
+        let lopsided = ring_points(RingHash::XxHash64, &[("a", 1), ("b", 4_000_000)], 1_024);
         assert_eq!(lopsided.len() as u64, POINTS_MAX);
     }
 

@@ -29,19 +29,26 @@ impl Driver {
         let kilometres = |a, b| Some((position_km(a)? - position_km(b)?).abs());
         let rng = &mut self.rng;
         let candidate_sink = Some(&mut candidates);
-        let mut cx = Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: candidate_sink };
+        let mut cx =
+            Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: candidate_sink };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
         assert!(chosen.is_none_or(|chosen| nodes[chosen.index()].eligible), "only eligible nodes are chosen");
         assert_eq!(chosen.is_some(), !candidates.is_empty(), "a choice lists its candidates");
         let candidate_ids: Vec<_> = candidates.iter().map(|candidate| candidate.who).collect();
-        assert!((1..candidate_ids.len()).all(|index| !candidate_ids[..index].contains(&candidate_ids[index])), "each is named once");
-        assert!(chosen.is_none_or(|chosen| candidate_ids.contains(&CandidateId::Node(chosen))), "the chosen one is among them");
+        assert!(
+            (1..candidate_ids.len()).all(|index| !candidate_ids[..index].contains(&candidate_ids[index])),
+            "each is named once"
+        );
+        assert!(
+            chosen.is_none_or(|chosen| candidate_ids.contains(&CandidateId::Node(chosen))),
+            "the chosen one is among them"
+        );
         chosen
     }
 
     /// Makes `count` picks with unchanged node states, and returns the chosen nodes' names.
     pub(crate) fn picks(&mut self, nodes: &[NodeState], count: usize) -> String {
-        (0..count).map(|_| letter(self.pick(&request(1), nodes).unwrap())).collect()
+        (0..count).map(|_| node_char(self.pick(&request(1), nodes).unwrap())).collect()
     }
 
     /// Runs `script` and returns the chosen nodes' names. `r` starts a request, and `- k` finishes request number k.
@@ -60,11 +67,11 @@ impl Driver {
                 self.finished(ended, Some(Duration::SECOND));
             }
         }
-        picks.into_iter().map(letter).collect()
+        picks.into_iter().map(node_char).collect()
     }
 }
 
-/*>>node_char*/ fn letter(node: NodeId) -> char {
+fn node_char(node: NodeId) -> char {
     (b'a' + node.0 as u8) as char
 }
 
@@ -91,7 +98,7 @@ pub(crate) fn keyed_request(key: &str) -> Request<'_> {
 pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
     let node = |(id, &weight): (usize, &u32)| {
         let id = NodeId(id as u16);
-        let name = if id.0 < 26 { letter(id).to_string() } else { id.to_string() };
+        let name = if id.0 < 26 { node_char(id).to_string() } else { id.to_string() };
         NodeState::idle(id, name, weight)
     };
     weights.iter().enumerate().map(node).collect()

@@ -52,8 +52,8 @@ impl LoadTiers {
         let tied = self.tiers.iter_mut().filter(|tier| compare(tier.load, min_load).is_eq());
         let best = tied.filter_map(|tier| {
             let (_, weight) = tier.load;
-tier.gained += i64::from(weight);
-total += i64::from(weight) * tier.members.len() as i64;
+            tier.gained += i64::from(weight);
+            total += i64::from(weight) * tier.members.len() as i64;
             tier.members.first().map(|(debt, node)| (debt - tier.gained, *node, tier.load))
         });
         // If there is no tie, the node gains its weight and pays it back, so its credit is unchanged.
@@ -91,5 +91,5 @@ total += i64::from(weight) * tier.members.len() as i64;
 
 /// Compares two loads by unfinished tasks per unit of weight, without rounding.
 pub(super) fn compare((a_active, a_weight): Load, (b_active, b_weight): Load) -> Ordering {
-(u64::from(a_active) * u64::from(b_weight)).cmp(&(u64::from(b_active) * u64::from(a_weight)))
+    (u64::from(a_active) * u64::from(b_weight)).cmp(&(u64::from(b_active) * u64::from(a_weight)))
 }

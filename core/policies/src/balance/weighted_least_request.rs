@@ -17,7 +17,12 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         help: "Influence of active requests: 0 ignores them, 1 divides the weight by them, more avoids busy nodes harder.",
         kind: ParamKind::Real { min: 0.0, max: 5.0, default: 1.0 },
     }],
-    build: |values| Box::new(WeightedLeastRequest { bias: values.by_key(ENTRY.params).real("active_request_bias"), ..WeightedLeastRequest::default() }),
+    build: |values| {
+        Box::new(WeightedLeastRequest {
+            bias: values.by_key(ENTRY.params).real("active_request_bias"),
+            ..WeightedLeastRequest::default()
+        })
+    },
 };
 
 #[derive(Clone, Default)]

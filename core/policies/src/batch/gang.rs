@@ -44,7 +44,9 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
             }
         }
         if let Admission::Members(order) = &mut admission {
-            while let Some((&index, rest)) = order.split_first().filter(|&(&first, _)| free > 0 && gangs[first].arrives <= now) {
+            while let Some((&index, rest)) =
+                order.split_first().filter(|&(&first, _)| free > 0 && gangs[first].arrives <= now)
+            {
                 *order = rest;
                 free -= 1;
                 held[index] += 1;

@@ -114,8 +114,9 @@ impl Usage<'_> {
 
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
     pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
-        let highest_unshared =
-            |start, other| self.tree.path(start).take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue)).last();
+        let highest_unshared = |start, other| {
+            self.tree.path(start).take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue)).last()
+        };
         match (highest_unshared(claimant, victim), highest_unshared(victim, claimant)) {
             (Some(claimant), Some(victim)) => self.is_owed(claimant, extra) && !self.is_owed(victim, [0; 3]),
             _ => false,

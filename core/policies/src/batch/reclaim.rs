@@ -83,7 +83,9 @@ impl Cohort<'_> {
             Preempts::Any => true,
         };
         let mut indices: Vec<_> = (0..self.running.len()).filter(is_preemptible).collect();
-        indices.order_by_key(|index| (is_same_queue(index), self.running[*index].priority, !self.running[*index].admitted));
+        indices.order_by_key(|index| {
+            (is_same_queue(index), self.running[*index].priority, !self.running[*index].admitted)
+        });
         indices
     }
 }

@@ -14,7 +14,7 @@ pub use self::FreeCapacity as Room;
 pub struct FreeCapacity(pub Vec<Option<Resources>>);
 
 /// Returns how many times `need` fits into `free`.
-/*>>fit_count*/ fn times(free: Option<Resources>, need: &Resources) -> u64 {
+fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
     let Some(free) = free else { return 0 };
     let parts = [(free.cpu, need.cpu), (free.memory, need.memory), (free.disk, need.disk)];
     parts.into_iter().filter_map(|(free, need)| free.checked_div(need)).fold(u32::MAX, u32::min).into()
@@ -23,12 +23,12 @@ pub struct FreeCapacity(pub Vec<Option<Resources>>);
 impl FreeCapacity {
     /// Returns how many tasks of size `need` fit on `node`.
     pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
-        times(self.0.get(node.index()).copied().flatten(), need)
+        fit_count(self.0.get(node.index()).copied().flatten(), need)
     }
 
     /// Returns how many tasks of size `need` fit on all nodes together.
     pub fn count(&self, need: &Resources) -> u64 {
-        self.0.iter().map(|free| times(*free, need)).sum()
+        self.0.iter().map(|free| fit_count(*free, need)).sum()
     }
 
     /// Returns the IDs of all nodes.
@@ -65,7 +65,7 @@ pub struct Reservation {
     /// Start time of the reservation.
     pub at: Time,
     /// The predicted free capacity at the start time.
-    /*>>capacity*/ room: FreeCapacity,
+    capacity: FreeCapacity,
     need: Resources,
     /// Number of tasks that fit at the start time beyond those reserved.
     spare: u64,
@@ -84,7 +84,7 @@ impl Reservation {
         for simultaneous in ending.chunk_by(|a, b| a.0 == b.0) {
             fit += simultaneous.iter().map(|(_, node, held)| capacity.give(*node, held, &need)).sum::<u64>();
             if let Some(spare) = fit.checked_sub(count) {
-                return Some(Self { at: simultaneous[0].0, room: capacity, need, spare });
+                return Some(Self { at: simultaneous[0].0, capacity, need, spare });
             }
         }
         None
@@ -92,12 +92,14 @@ impl Reservation {
 
     /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there until `end`, or `u64::MAX` if that task does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
-        let Some(Some(mut free)) = self.room.0.get(node.index()).copied().filter(|_| end > self.at) else { return 0 };
+        let Some(Some(mut free)) = self.capacity.0.get(node.index()).copied().filter(|_| end > self.at) else {
+            return 0;
+        };
         if !free.fits(need) {
             return u64::MAX;
         }
         free.take(need);
-        self.room.on(node, &self.need) - times(Some(free), &self.need)
+        self.capacity.on(node, &self.need) - fit_count(Some(free), &self.need)
     }
 
     /// Returns whether a task of size `need` may run on `node` until `end` without delaying the reservation.
@@ -109,7 +111,7 @@ impl Reservation {
     pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
         if end > self.at {
             self.spare -= self.loss(node, need, end);
-            self.room.take(node, need);
+            self.capacity.take(node, need);
         }
     }
 }

@@ -15,8 +15,11 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        let monitor =
-            Chen { timeout: values.micros("heartbeat") + values.micros("margin"), delays: Window::new(values.count("window")), sent: None };
+        let monitor = Chen {
+            timeout: values.micros("heartbeat") + values.micros("margin"),
+            delays: Window::new(values.count("window")),
+            sent: None,
+        };
         Box::new(Detector { period: values.duration("heartbeat"), method: Method::Heartbeats(Box::new(monitor)) })
     },
 };

@@ -101,7 +101,8 @@ impl Membership for Gossip {
     /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect` marks the time since the counter last rose.
     fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
         let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else { return Opinion::default() };
-        let mut changes = self.status_logs.get(viewer).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
+        let mut changes =
+            self.status_logs.get(viewer).map_or_else(Vec::new, |status_log| status_log.changes_of(member));
         changes.push((row.renewed_at, Status::Suspect));
         changes.extend(
             (!row.is_alive(now, self.fail_timeout)).then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),

@@ -36,7 +36,10 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         WINDOW,
     ],
     build: |values| {
-        Box::new(Detector { period: values.by_key(ENTRY.params).duration("heartbeat"), method: Method::Heartbeats(Box::new(Accrual::new(values))) })
+        Box::new(Detector {
+            period: values.by_key(ENTRY.params).duration("heartbeat"),
+            method: Method::Heartbeats(Box::new(Accrual::new(values))),
+        })
     },
 };
 

@@ -29,7 +29,12 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         let period = values.duration("period");
-        let swim = Swim { period, indirect: values.count("indirect"), suspicion: values.count("suspicion"), members: Vec::new() };
+        let swim = Swim {
+            period,
+            indirect: values.count("indirect"),
+            suspicion: values.count("suspicion"),
+            members: Vec::new(),
+        };
         Box::new(Detector { period, method: Method::Peers(Box::new(swim)) })
     },
 };
@@ -60,8 +65,13 @@ pub struct Belief {
 impl Belief {
     /// Returns whether this belief replaces `old`. Within a generation, the rule is that of section 4.2 of the paper.
     pub fn overrides(self, old: Self) -> bool {
-        let rank =
-            |belief: Self| (belief.generation, if belief.status == Status::Confirm { u32::MAX } else { belief.incarnation }, belief.status);
+        let rank = |belief: Self| {
+            (
+                belief.generation,
+                if belief.status == Status::Confirm { u32::MAX } else { belief.incarnation },
+                belief.status,
+            )
+        };
         rank(self) > rank(old)
     }
 
@@ -145,7 +155,7 @@ impl Member {
     /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find one.
     fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
         const DRAWS_MAX: usize = 32;
-(0..DRAWS_MAX)
+        (0..DRAWS_MAX)
             .map(|_| cx.random_peer())
             .find(|other| self.belief_of(*other).status != Status::Confirm && !excluded.contains(other))
     }
@@ -183,8 +193,9 @@ impl Membership for Swim {
             cx.suspects = Some(silent);
             local.adopt(cx, silent, Belief { status: Status::Suspect, ..local.belief_of(silent) });
         }
-        let is_due =
-            |&(belief, since): &(Belief, Time)| belief.status == Status::Suspect && cx.now.since(since).0 as f64 >= timeout;
+        let is_due = |&(belief, since): &(Belief, Time)| {
+            belief.status == Status::Suspect && cx.now.since(since).0 as f64 >= timeout
+        };
         let due: Vec<_> = local.table.iter().filter(|(_, entry)| is_due(entry)).map(|(member, _)| *member).collect();
         for member in due {
             local.adopt(cx, member, Belief { status: Status::Confirm, ..local.belief_of(member) });

@@ -41,7 +41,7 @@ struct Aimd {
 
 impl Gate for Aimd {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
+        Permit::refuse_if(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
     }
 
     fn on_ended(&mut self, ended: &Ended) {

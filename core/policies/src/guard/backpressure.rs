@@ -36,7 +36,7 @@ impl Gate for Credits {
         if is_exhausted && call.held < self.buffer {
             Permit::Wait(Duration::LONGEST)
         } else {
-            Permit::unless(is_exhausted, Failure::ConcurrencyLimit)
+            Permit::refuse_if(is_exhausted, Failure::ConcurrencyLimit)
         }
     }
 
@@ -56,6 +56,9 @@ mod tests {
     #[test]
     fn an_attempt_that_timed_out_keeps_its_credit() {
         let permit = |held| Credits { credits: 1, buffer: 1 }.permit(&Call { unanswered: 1, held, ..Call::default() });
-        assert_eq!([permit(0), permit(1)], [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]);
+        assert_eq!(
+            [permit(0), permit(1)],
+            [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]
+        );
     }
 }

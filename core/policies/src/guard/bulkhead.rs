@@ -35,7 +35,7 @@ impl Gate for Bulkhead {
         if full && !self.wait.is_zero() {
             Permit::Wait(self.wait)
         } else {
-            Permit::unless(full, Failure::ConcurrencyLimit)
+            Permit::refuse_if(full, Failure::ConcurrencyLimit)
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
             size: values.count("size"),
             minimum: values.count("minimum"),
             failure_percent: values.real("failure_percent"),
-slow_percent: values.real("slow_percent"),
+            slow_percent: values.real("slow_percent"),
             slow_threshold: values.duration("slow"),
             wait: values.duration("wait"),
             trials: values.count("trials"),
@@ -68,36 +68,39 @@ struct Breaker {
     minimum: u32,
     /// Percentage of failed calls that opens the circuit.
     failure_percent: f64,
-/// Percentage of slow calls that opens the circuit.
-slow_percent: f64,
+    /// Percentage of slow calls that opens the circuit.
+    slow_percent: f64,
     slow_threshold: Duration,
     wait: Duration,
     trials: u32,
     state: Circuit,
-    /*>>state_since*/ since: Time,
-    /*>>trials_sent*/ tried: u32,
+    state_since: Time,
+    trials_sent: u32,
     /// The counts of each slot in the window. A slot is one call, or one second if `by_time` is set.
     window: VecDeque<(u64, CallCounts)>,
-totals: CallCounts,
+    totals: CallCounts,
 }
 
 impl Breaker {
     fn enter(&mut self, state: Circuit, now: Time) {
         self.state = state;
-        self.since = now;
-        self.tried = 0;
+        self.state_since = now;
+        self.trials_sent = 0;
         self.totals = CallCounts::default();
         self.window.clear();
     }
 
     /// Adds a call to the window, and subtracts the expired slots from `totals`.
     fn slide(&mut self, now: Time, call: CallCounts) {
-        let slot = if self.by_time { now.0 / SECOND } else { self.window.back().map_or(0, |(last_slot, _)| last_slot + 1) };
+        let slot =
+            if self.by_time { now.0 / SECOND } else { self.window.back().map_or(0, |(last_slot, _)| last_slot + 1) };
         match self.window.back_mut().filter(|(last_slot, _)| *last_slot == slot) {
             Some((_, counts)) => counts.add(call),
             None => self.window.push_back((slot, call)),
         }
-        while let Some((_, old)) = self.window.pop_front_if(|(first_slot, _)| *first_slot + u64::from(self.size) <= slot) {
+        while let Some((_, old)) =
+            self.window.pop_front_if(|(first_slot, _)| *first_slot + u64::from(self.size) <= slot)
+        {
             self.totals.subtract(old);
         }
     }
@@ -105,33 +108,33 @@ impl Breaker {
 
 impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
-        if self.state == Circuit::Open && call.now > self.since + self.wait {
+        if self.state == Circuit::Open && call.now > self.state_since + self.wait {
             self.enter(Circuit::HalfOpen, call.now);
         }
-        Permit::unless(self.state == Circuit::Open || self.tried >= self.trials, Failure::BreakerOpen)
+        Permit::refuse_if(self.state == Circuit::Open || self.trials_sent >= self.trials, Failure::BreakerOpen)
     }
 
     fn on_sent(&mut self, _call: &Call) {
-        self.tried += u32::from(self.state == Circuit::HalfOpen);
+        self.trials_sent += u32::from(self.state == Circuit::HalfOpen);
     }
 
     fn on_ended(&mut self, ended: &Ended) {
         let is_slow = ended.now.since(ended.sent) > self.slow_threshold;
-let call = CallCounts { failed: u32::from(!ended.ok), slow: u32::from(is_slow), calls: 1 };
-let window_size = match self.state {
+        let call = CallCounts { failed: u32::from(!ended.ok), slow: u32::from(is_slow), calls: 1 };
+        let window_size = match self.state {
             Circuit::Closed => {
                 self.slide(ended.now, call);
                 if self.by_time { u32::MAX } else { self.size }
             }
-            Circuit::HalfOpen if ended.sent >= self.since => self.trials,
+            Circuit::HalfOpen if ended.sent >= self.state_since => self.trials,
             _ => return,
         };
         self.totals.add(call);
-if self.totals.calls < self.minimum.min(window_size) {
+        if self.totals.calls < self.minimum.min(window_size) {
             return;
         }
         let reaches = |count: u32, percent: f64| f64::from(count) * 100.0 >= percent * f64::from(self.totals.calls);
-if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow, self.slow_percent) {
+        if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow, self.slow_percent) {
             self.enter(Circuit::Open, ended.now);
         } else if self.state == Circuit::HalfOpen {
             self.enter(Circuit::Closed, ended.now);
@@ -139,7 +142,7 @@ if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow
     }
 
     fn on_withdrawn(&mut self, sent: Time) {
-        self.tried = self.tried.saturating_sub((sent >= self.since).into());
+        self.trials_sent = self.trials_sent.saturating_sub((sent >= self.state_since).into());
     }
 
     fn circuit(&self) -> Option<Circuit> {
@@ -149,8 +152,8 @@ if reaches(self.totals.failed, self.failure_percent) || reaches(self.totals.slow
     fn level(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),
-            Circuit::Open => [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64),
-            Circuit::HalfOpen => [self.tried, self.trials].map(f64::from),
+            Circuit::Open => [call.now.since(self.state_since).min(self.wait), self.wait].map(Duration::as_secs_f64),
+            Circuit::HalfOpen => [self.trials_sent, self.trials].map(f64::from),
         }
     }
 }

@@ -56,7 +56,14 @@ impl Breaker {
         let failures = values.count("failures");
         let wait = values.duration("wait");
         let trials = values.count("trials");
-        Self { failures, wait, trials, interval: values.duration("interval"), ratio: values.real("ratio"), ..Self::default() }
+        Self {
+            failures,
+            wait,
+            trials,
+            interval: values.duration("interval"),
+            ratio: values.real("ratio"),
+            ..Self::default()
+        }
     }
 
     pub fn advance(&mut self, now: Time) {
@@ -89,7 +96,7 @@ impl Gate for Breaker {
     fn permit(&mut self, call: &Call) -> Permit {
         self.advance(call.now);
         let trials_exhausted = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
-        Permit::unless(self.state == Circuit::Open || trials_exhausted, Failure::BreakerOpen)
+        Permit::refuse_if(self.state == Circuit::Open || trials_exhausted, Failure::BreakerOpen)
     }
 
     fn on_sent(&mut self, _call: &Call) {

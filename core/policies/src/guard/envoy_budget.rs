@@ -39,7 +39,7 @@ impl Budget {
 
 impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.retry && call.retrying >= self.retry_limit(call.in_flight), Failure::BudgetSpent)
+        Permit::refuse_if(call.retry && call.retrying >= self.retry_limit(call.in_flight), Failure::BudgetSpent)
     }
 
     fn level(&self, call: &Call) -> [f64; 2] {

@@ -58,7 +58,7 @@ struct Budget {
     ttl: Duration,
     /// The start of each slice, with its requests and its retries.
     slices: VecDeque<(Time, Counts)>,
-totals: Counts,
+    totals: Counts,
 }
 
 impl Gate for Budget {
@@ -67,15 +67,15 @@ impl Gate for Budget {
             self.totals = self.totals.minus(counts);
         }
         let balance = self.reserve + self.share * self.totals.requests as f64 - self.totals.retries as f64;
-        Permit::unless(call.retry && floor(balance) == 0, Failure::BudgetSpent)
+        Permit::refuse_if(call.retry && floor(balance) == 0, Failure::BudgetSpent)
     }
 
     fn on_sent(&mut self, call: &Call) {
         let sent = Counts { requests: (!call.retry).into(), retries: call.retry.into() };
-self.totals = self.totals.plus(sent);
-match self.slices.back_mut().filter(|(start, _)| call.now.since(*start).0 < self.ttl.0 / SLICES) {
-Some((_, counts)) => *counts = counts.plus(sent),
-None => self.slices.push_back((call.now, sent)),
+        self.totals = self.totals.plus(sent);
+        match self.slices.back_mut().filter(|(start, _)| call.now.since(*start).0 < self.ttl.0 / SLICES) {
+            Some((_, counts)) => *counts = counts.plus(sent),
+            None => self.slices.push_back((call.now, sent)),
         }
     }
 

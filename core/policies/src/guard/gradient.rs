@@ -37,9 +37,9 @@ pub struct Gradient {
     limit: u32,
     min: u32,
     max: u32,
-    /*>>ideal_micros*/ ideal: f64,
+    ideal_micros: f64,
     window: Duration,
-    /*>>window_start*/ since: Time,
+    window_start: Time,
     sum: f64,
     samples: f64,
 }
@@ -51,12 +51,12 @@ impl Gradient {
         let min = values.count("min");
         let max = values.count("max");
         let ideal = values.micros("min_rtt") * (1.0 + values.real("buffer_percent") / 100.0);
-        Self { limit, min, max, ideal, window: values.duration("window"), ..Self::default() }
+        Self { limit, min, max, ideal_micros: ideal, window: values.duration("window"), ..Self::default() }
     }
 
     /// Updates and returns the limit after a window whose response time was `sample` microseconds.
     pub fn adapt(&mut self, sample: f64) -> u32 {
-        let scaled = (self.ideal / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
+        let scaled = (self.ideal_micros / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
         self.limit = floor(scaled + scaled.sqrt()).max(self.min).min(self.max);
         self.limit
     }
@@ -64,15 +64,15 @@ impl Gradient {
 
 impl Gate for Gradient {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
+        Permit::refuse_if(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
     }
 
     fn on_ended(&mut self, ended: &Ended) {
         self.sum += ended.now.since(ended.sent).0 as f64;
         self.samples += 1.0;
-        if ended.now >= self.since + self.window {
+        if ended.now >= self.window_start + self.window {
             self.adapt(self.sum / self.samples);
-            self.since = ended.now;
+            self.window_start = ended.now;
             self.sum = 0.0;
             self.samples = 0.0;
         }
@@ -89,7 +89,8 @@ mod tests {
 
     #[test]
     fn the_limit_changes_once_a_window() {
-        let mut gradient = Gradient { limit: 100, max: 999, ideal: 10.0, window: Duration(100), ..Gradient::default() };
+        let mut gradient =
+            Gradient { limit: 100, max: 999, ideal_micros: 10.0, window: Duration(100), ..Gradient::default() };
         let limits = [50, 100, 150, 200].map(|now| {
             gradient.on_ended(&Ended { sent: Time::ZERO, now: Time(now), ok: true, in_flight: 1 });
             gradient.limit

@@ -38,7 +38,7 @@ impl Throttle {
 
 impl Gate for Throttle {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.retry && 2 * self.tokens <= self.max, Failure::BudgetSpent)
+        Permit::refuse_if(call.retry && 2 * self.tokens <= self.max, Failure::BudgetSpent)
     }
 
     fn on_ended(&mut self, ended: &Ended) {

@@ -31,10 +31,10 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
 };
 
 #[derive(Clone, Copy, Default)]
-/*>>GroupStats*/ struct Side {
+struct GroupStats {
     answers: f64,
     errors: f64,
-    /*>>total_micros*/ micros: f64,
+    total_micros: f64,
 }
 
 #[derive(Clone, Default)]
@@ -42,36 +42,36 @@ struct Canary {
     percent: u32,
     length: Duration,
     tolerance: f64,
-    /*>>trial_end*/ ends: Option<Time>,
-    baseline: Side,
-canary: Side,
+    trial_end: Option<Time>,
+    baseline: GroupStats,
+    canary: GroupStats,
 }
 
 impl Healer for Canary {
     fn on(&mut self, cx: &mut Context, signal: Signal) {
         match signal {
             Signal::Change => {
-                self.ends = Some(cx.now + self.length);
-                self.baseline = Side::default();
-self.canary = Side::default();
+                self.trial_end = Some(cx.now + self.length);
+                self.baseline = GroupStats::default();
+                self.canary = GroupStats::default();
                 cx.remedies.push(Remedy::Trial { percent: self.percent });
             }
             Signal::Answer { ok, took, canary, .. } => {
                 let group = if canary { &mut self.canary } else { &mut self.baseline };
                 group.answers += 1.0;
                 group.errors += f64::from(u8::from(!ok));
-                group.micros += took.0 as f64;
+                group.total_micros += took.0 as f64;
             }
             Signal::Due => {
-                self.ends = None;
+                self.trial_end = None;
                 // A group without answers has NaN means, which fail every comparison.
-                let mean_micros = |group: Side| group.micros / group.answers;
-let error_rate = |group: Side| group.errors / group.answers;
-let baseline = Duration(mean_micros(self.baseline) as u64);
-let canary = Duration(mean_micros(self.canary) as u64);
-let is_acceptable = mean_micros(self.canary) <= self.tolerance * mean_micros(self.baseline)
-    && error_rate(self.canary) <= self.tolerance * error_rate(self.baseline);
-cx.remedies.push(if is_acceptable {
+                let mean_micros = |group: GroupStats| group.total_micros / group.answers;
+                let error_rate = |group: GroupStats| group.errors / group.answers;
+                let baseline = Duration(mean_micros(self.baseline) as u64);
+                let canary = Duration(mean_micros(self.canary) as u64);
+                let is_acceptable = mean_micros(self.canary) <= self.tolerance * mean_micros(self.baseline)
+                    && error_rate(self.canary) <= self.tolerance * error_rate(self.baseline);
+                cx.remedies.push(if is_acceptable {
                     Remedy::Promote { canary, baseline }
                 } else {
                     Remedy::RollBack { canary, baseline }
@@ -82,7 +82,7 @@ cx.remedies.push(if is_acceptable {
     }
 
     fn next(&self) -> Option<Time> {
-        self.ends
+        self.trial_end
     }
 }
 

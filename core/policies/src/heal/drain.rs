@@ -14,7 +14,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     source: "Kubernetes: safely drain a node",
     measure: Measure::Count,
     params: &[Param::integer("nodes", 1, 10_000, 1, "Maximum workers drained at once.")],
-    build: |values| Box::new(Drain { budget: values.by_key(ENTRY.params).count("nodes") as usize, drained: Vec::new() }),
+    build: |values| {
+        Box::new(Drain { budget: values.by_key(ENTRY.params).count("nodes") as usize, drained: Vec::new() })
+    },
 };
 
 #[derive(Clone)]

@@ -21,7 +21,12 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         let interval = values.duration("interval");
-        Box::new(Migrate { interval, gap: values.count("gap"), tasks: values.count("tasks"), next: Time::ZERO + interval })
+        Box::new(Migrate {
+            interval,
+            gap: values.count("gap"),
+            tasks: values.count("tasks"),
+            next: Time::ZERO + interval,
+        })
     },
 };
 
@@ -40,7 +45,8 @@ impl Healer for Migrate {
         }
         self.next = cx.now + self.interval;
         let min_tasks = cx.loads.iter().map(|&(_, tasks)| tasks).min().unwrap_or(0);
-        if let Some(&(node, max_tasks)) = cx.loads.iter().max_by_key(|(_, tasks)| *tasks).filter(|(_, tasks)| tasks - min_tasks >= self.gap)
+        if let Some(&(node, max_tasks)) =
+            cx.loads.iter().max_by_key(|(_, tasks)| *tasks).filter(|(_, tasks)| tasks - min_tasks >= self.gap)
         {
             cx.remedies.push(Remedy::Migrate { node, tasks: self.tasks.min((max_tasks - min_tasks) / 2) });
         }

@@ -20,7 +20,11 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(Replace { after: values.duration("after"), machines: values.count("machines"), planned: VecDeque::new() })
+        Box::new(Replace {
+            after: values.duration("after"),
+            machines: values.count("machines"),
+            planned: VecDeque::new(),
+        })
     },
 };
 

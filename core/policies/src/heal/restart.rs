@@ -47,7 +47,7 @@ struct Restart {
     window: Duration,
     /// The pending restarts.
     planned: Vec<PlannedRestart>,
-    /*>>recent_restarts*/ done: VecDeque<Time>,
+    recent_restarts: VecDeque<Time>,
     /// Each worker's last backoff delay, and the time at which it ended.
     waits: Vec<(Duration, Time)>,
 }
@@ -60,19 +60,20 @@ impl Healer for Restart {
                 self.waits.resize(self.waits.len().max(node.index() + 1), Default::default());
                 let (last_wait, ended) = self.waits[node.index()];
                 let wait =
-                    if now.since(ended) < self.window { self.base.max(last_wait + last_wait) } else { self.base }.min(self.cap);
+                    if now.since(ended) < self.window { self.base.max(last_wait + last_wait) } else { self.base }
+                        .min(self.cap);
                 self.waits[node.index()] = (wait, now + wait);
                 self.planned.push(PlannedRestart { due: now + wait, down_since: now, node });
             }
             Signal::Up(node) => self.planned.retain(|plan| plan.node != node),
             Signal::Due => {
-                self.done.retain(|at| *at + self.window > now);
+                self.recent_restarts.retain(|at| *at + self.window > now);
                 for PlannedRestart { due, down_since, node } in self.planned.iter_mut().filter(|plan| plan.due <= now) {
-                    if self.done.len() < self.budget {
-                        self.done.push_back(now);
+                    if self.recent_restarts.len() < self.budget {
+                        self.recent_restarts.push_back(now);
                         cx.remedies.push(Remedy::Restart { node: *node, after: now.since(*down_since) });
                     } else {
-                        *due = self.done[0] + self.window;
+                        *due = self.recent_restarts[0] + self.window;
                         cx.remedies.push(Remedy::Withheld { node: *node });
                     }
                 }

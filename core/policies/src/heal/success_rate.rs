@@ -48,8 +48,9 @@ impl SuccessRate {
     /// Returns the success-rate threshold in percent and the workers below it, given (answers, errors) per worker. Returns `None` if too few workers have enough answers.
     pub fn outliers(&self, counts: &[(u32, u32)]) -> Option<(f64, Vec<usize>)> {
         let judged = counts.iter().enumerate().filter(|(_, (answers, _))| *answers >= self.volume);
-        let rates: Vec<_> =
-            judged.map(|(host, &(answers, errors))| (host, 100.0 * f64::from(answers - errors) / f64::from(answers))).collect();
+        let rates: Vec<_> = judged
+            .map(|(host, &(answers, errors))| (host, 100.0 * f64::from(answers - errors) / f64::from(answers)))
+            .collect();
         let mean = rates.iter().map(|&(_, rate)| rate).sum::<f64>() / rates.len() as f64;
         let variance = rates.iter().map(|&(_, rate)| (rate - mean) * (rate - mean)).sum::<f64>() / rates.len() as f64;
         let threshold = mean - self.deviations * variance.sqrt();

@@ -33,8 +33,7 @@ impl<'a> AssignmentProblem<'a> {
         let fits_somewhere = |task: &usize| nodes.iter().any(|node| node.can_take(&waiting[*task]));
         let tasks: Vec<usize> = (0..waiting.len()).filter(fits_somewhere).collect();
         let mut problem = Self { waiting, tasks, nodes, wait_cost: 0 };
-        let pairs =
-            (0..problem.task_count()).flat_map(|task| (0..problem.node_count()).map(move |node| (task, node)));
+        let pairs = (0..problem.task_count()).flat_map(|task| (0..problem.node_count()).map(move |node| (task, node)));
         problem.wait_cost = 2 * pairs.filter_map(|(task, node)| problem.run_time(task, node)).max()?.max(1);
         Some(problem)
     }

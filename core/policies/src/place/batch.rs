@@ -55,7 +55,7 @@ impl Placer for BatchPlacer {
 /// The plan that is being dispatched.
 #[derive(Clone, Debug, Default)]
 struct Batch {
-    /*>>planned_at*/ at: Option<Time>,
+    planned_at: Option<Time>,
     remaining: VecDeque<(TaskId, NodeId)>,
     value: i64,
     bound: i64,
@@ -65,11 +65,11 @@ struct Batch {
 impl Batch {
     /// Returns the next placement of the current plan, or of a new plan from `solve`.
     fn next(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState], solve: Solve) -> Option<Placement> {
-        let planned = if self.at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
+        let planned = if self.planned_at == Some(cx.now) { self.pop(waiting, nodes) } else { None };
         let next = planned.or_else(|| {
             let plan = solve(waiting, nodes)?;
             self.remaining = plan.pairs.iter().map(|(index, node)| (waiting[*index].task, *node)).collect();
-            self.at = Some(cx.now);
+            self.planned_at = Some(cx.now);
             self.value = plan.value;
             self.bound = plan.bound;
             self.is_optimal = plan.is_optimal;

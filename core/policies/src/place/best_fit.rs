@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1; over several resources the sum of shares, Panigrahy et al. 2011",
     measure: Measure::Ratio,
     params: PARAMS,
-    build: |values| Box::new(BestFit { order: TaskOrder::of(values) }),
+    build: |values| Box::new(BestFit { order: TaskOrder::from_values(values) }),
 };
 
 #[derive(Clone, Copy, Debug)]

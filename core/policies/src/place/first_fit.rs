@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Turn,
     params: PARAMS,
-    build: |values| Box::new(FirstFit { order: TaskOrder::of(values) }),
+    build: |values| Box::new(FirstFit { order: TaskOrder::from_values(values) }),
 };
 
 #[derive(Clone, Copy, Debug)]

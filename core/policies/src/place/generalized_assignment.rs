@@ -16,7 +16,11 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
+    build: |values| {
+        Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
+            plan(&AssignmentProblem::new(waiting, nodes)?)
+        }))
+    },
 };
 
 /// Search steps allowed for one plan, which take a few milliseconds.

@@ -36,15 +36,19 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(Kube { packs: values.choice("strategy") == 1, fit: values.integer("fit"), balanced: values.integer("balanced") })
+        Box::new(Kube {
+            packs: values.choice("strategy") == 1,
+            fit_weight: values.integer("fit"),
+            balanced_weight: values.integer("balanced"),
+        })
     },
 };
 
 #[derive(Clone, Copy, Debug)]
 struct Kube {
     packs: bool,
-    /*>>fit_weight*/ fit: i64,
-    /*>>balanced_weight*/ balanced: i64,
+    fit_weight: i64,
+    balanced_weight: i64,
 }
 
 impl Kube {
@@ -60,8 +64,12 @@ impl Kube {
         let count = resources().count() as i64;
         let fit: i64 = resources().map(|(capacity, allocated)| self.resource_score(capacity, allocated)).sum();
         let has_demand = demand.cpu > 0 || demand.memory > 0;
-        let balanced = if has_demand { balance(resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64)) } else { 0 };
-        self.fit * fit.checked_div(count).unwrap_or(0) + self.balanced * balanced
+        let balanced = if has_demand {
+            balance(resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64))
+        } else {
+            0
+        };
+        self.fit_weight * fit.checked_div(count).unwrap_or(0) + self.balanced_weight * balanced
     }
 
     fn resource_score(self, capacity: i64, allocated: i64) -> i64 {
@@ -93,8 +101,10 @@ impl Placer for Kube {
     }
 
     fn profile(&self) -> Option<Profile> {
-        let weights =
-            vec![(Plugin::NodeResourcesFit, self.fit), (Plugin::NodeResourcesBalancedAllocation, self.balanced)];
+        let weights = vec![
+            (Plugin::NodeResourcesFit, self.fit_weight),
+            (Plugin::NodeResourcesBalancedAllocation, self.balanced_weight),
+        ];
         let strategy = if self.packs { Strategy::MostAllocated } else { Strategy::LeastAllocated };
         Some(Profile { weights, strategy, ..Profile::default() })
     }
@@ -127,7 +137,7 @@ mod tests {
         let capacity = resources(10_000, 10_000);
         let lopsided = NodeState { capacity, free: resources(10_000, 4_000), ..node(0, 10) };
         let even = NodeState { capacity, free: resources(3_000, 3_000), ..node(1, 10) };
-        let kube = Kube { packs: false, fit: 0, balanced: 1 };
+        let kube = Kube { packs: false, fit_weight: 0, balanced_weight: 1 };
         let task = Request { demand: resources(1_000, 1_000), ..request(0, 1) };
         // The allocated fractions would be 0.1 and 0.7 on the first node, and 0.8 and 0.8 on the second.
         assert_eq!(kube.score(&lopsided, &task), 70);
@@ -149,7 +159,8 @@ mod tests {
         let mut rng = Rng::stream(7, "kube");
         let mut draw = |max: u32| rng.below(u64::from(max) + 1) as u32;
         for round in 0..300 {
-            let kube = Kube { packs: draw(1) == 1, fit: i64::from(draw(3)), balanced: i64::from(draw(3)) };
+            let kube =
+                Kube { packs: draw(1) == 1, fit_weight: i64::from(draw(3)), balanced_weight: i64::from(draw(3)) };
             let mut scheduler = Scheduler::new(kube.profile().unwrap()).unwrap();
             let nodes: Vec<NodeState> = (0..4)
                 .map(|id| {

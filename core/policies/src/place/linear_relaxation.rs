@@ -17,20 +17,24 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Shmoys and Tardos 1993, section 2",
     measure: Measure::Duration,
     params: PARAMS,
-    build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| plan(&AssignmentProblem::new(waiting, nodes)?))),
+    build: |values| {
+        Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
+            plan(&AssignmentProblem::new(waiting, nodes)?)
+        }))
+    },
 };
 
 /// The solver's step budget, far above what the largest window needs.
 const BUDGET: Budget = Budget(100_000_000);
 
 /// Number of fractional bits in the fixed-point cost, which is in microseconds per thousandth of a CPU.
-/*>>FRACTION_BITS*/ const PARTS: u32 = 20;
+const FRACTION_BITS: u32 = 20;
 
 fn plan(problem: &AssignmentProblem) -> Option<Plan> {
     let tasks = problem.task_count();
     let nodes = problem.node_count();
     let sizes: Vec<u64> = (0..tasks).map(|task| problem.cpu_demand(task)).collect();
-    let unit_cost = |task: usize, cost: i64| (cost << PARTS) / sizes[task] as i64;
+    let unit_cost = |task: usize, cost: i64| (cost << FRACTION_BITS) / sizes[task] as i64;
     // An extra sink has capacity for all the tasks that keep waiting.
     let row = |task: usize| {
         let times = (0..nodes).map(|node| problem.run_time(task, node));
@@ -40,7 +44,7 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
     let mut capacities: Vec<u64> = (0..nodes).map(|node| problem.free_cpu(node)).chain([sizes.iter().sum()]).collect();
     let relaxed = transport(&sizes, &capacities, &costs, BUDGET)?;
     // Unit costs were rounded down and a plan's cost is an integer, so the bound may be rounded up.
-    let bound = (relaxed.cost + (1 << PARTS) - 1) >> PARTS;
+    let bound = (relaxed.cost + (1 << FRACTION_BITS) - 1) >> FRACTION_BITS;
     let mut solution: Solution = vec![None; tasks];
     for task in 0..tasks {
         solution[task] = (0..nodes).find(|&node| relaxed.amount[task][node] == sizes[task]);

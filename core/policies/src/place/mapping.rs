@@ -76,11 +76,7 @@ pub(super) fn run_time(task: &Request, node: &NodeState) -> u64 {
     // On a node without tasks, any used capacity is held by containers and is not worth waiting for.
     let is_idle = node.active == 0 && node.backlog.is_zero();
     let available = if is_idle { node.free } else { node.capacity };
-if available.fits(&task.demand) {
-        node.time_for(task.work).0.min(NEVER / 2)
-    } else {
-        NEVER
-    }
+    if available.fits(&task.demand) { node.time_for(task.work).0.min(NEVER / 2) } else { NEVER }
 }
 
 /// Returns the estimated microseconds until `node` finishes its backlog, spread over all its CPUs.

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Turn,
     params: PARAMS,
-    build: |values| Box::new(NextFit { order: TaskOrder::of(values), last_index: 0 }),
+    build: |values| Box::new(NextFit { order: TaskOrder::from_values(values), last_index: 0 }),
 };
 
 #[derive(Clone, Copy, Debug)]

@@ -35,7 +35,7 @@ pub(super) fn cheapest_plan(waiting: &[Request], nodes: &[NodeState], cost: fn(&
         let items: Vec<Vec<u64>> = tasks.iter().map(|task| amounts(&waiting[*task].demand)).collect();
         let result = search(&bins, &items, &[], Budget(steps));
         if let Some(best) = result.best {
-            let assignment = first_alike(&bins, &best.answer);
+            let assignment = canonicalize(&bins, &best.answer);
             let pairs = tasks.iter().zip(assignment).map(|(task, node)| (*task, usable[node].id)).collect();
             let bound = if is_truncated { 0 } else { result.bound.min(best.value) };
             return Some(Plan { pairs, value: best.value, bound, is_optimal: result.proved && !is_truncated });
@@ -47,7 +47,7 @@ pub(super) fn cheapest_plan(waiting: &[Request], nodes: &[NodeState], cost: fn(&
 }
 
 /// Returns an equivalent assignment that uses the lowest-numbered nodes of each group of identical ones.
-/*>>canonicalize*/ fn first_alike(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
+fn canonicalize(bins: &[Node], assignment: &[usize]) -> Vec<usize> {
     let mut used: Vec<usize> = assignment.to_vec();
     used.sort_unstable();
     used.dedup();

@@ -3,7 +3,7 @@
 //! The schedule accounts only for the declared work of the graph's tasks, so the run may fall behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node that fits. If nothing is running and the next scheduled task cannot start, for example because it was not admitted, the schedule is bypassed.
 
 use super::mapping::run_time;
-use super::{Context, NodeState, Outline, Placement, Placer, Request};
+use super::{Context, NodeState, Placement, Placer, Request, TaskGraphInfo};
 use crate::balance::Key;
 use std::sync::Arc;
 use switchyard_algorithms::optimize::heft::{Dag, Schedule};
@@ -34,7 +34,7 @@ impl Placer for GraphPlanner {
         WINDOW
     }
 
-    fn prepare(&mut self, graph_info: &Outline) {
+    fn prepare(&mut self, graph_info: &TaskGraphInfo) {
         self.plan.prepare(graph_info);
     }
 
@@ -73,7 +73,7 @@ struct Order {
 }
 
 impl Plan {
-    pub fn prepare(&mut self, graph_info: &Outline) {
+    pub fn prepare(&mut self, graph_info: &TaskGraphInfo) {
         let request = |vertex: usize| Request {
             task: TaskId(0),
             vertex: Some(vertex as u32),
@@ -113,8 +113,9 @@ impl Plan {
         }
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
         let may_bypass = |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
-        let task =
-            waiting.iter().position(|request| may_bypass(request) && nodes.iter().any(|node| node.can_take(request)))?;
+        let task = waiting
+            .iter()
+            .position(|request| may_bypass(request) && nodes.iter().any(|node| node.can_take(request)))?;
         let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
         Some(self.dispatch(Placement { task, node }, waiting))
     }
@@ -128,8 +129,11 @@ impl Plan {
 
     /// Returns the planned start and placement of the earliest waiting task that fits its node, and is either next on that node or was dispatched before.
     fn planned(&self, order: &Order, waiting: &[Request], nodes: &[NodeState]) -> Option<(u64, Placement)> {
-        let next: Vec<Option<usize>> =
-            order.queues.iter().map(|queue| queue.iter().copied().find(|vertex| !self.is_dispatched[*vertex])).collect();
+        let next: Vec<Option<usize>> = order
+            .queues
+            .iter()
+            .map(|queue| queue.iter().copied().find(|vertex| !self.is_dispatched[*vertex]))
+            .collect();
         let startable = |(task, request): (usize, &Request)| {
             let vertex = request.vertex? as usize;
             let node = order.node[vertex];
@@ -176,7 +180,7 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
     let graph = Graph::new(&[(None, &[]), (Some("before"), &[]), (None, &after)]).unwrap();
     let fetch = [0, 1_000, 0].map(Duration::from_millis);
     let mut placer = PlacePolicy::new(policy).unwrap().build();
-    placer.prepare(&Outline { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
+    placer.prepare(&TaskGraphInfo { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
     let nodes = [node(0, 9), NodeState { speed: 2_000, ..node(1, 9) }];
     let waiting =
         |vertex: usize| Request { vertex: Some(vertex as u32), work: work[vertex], ..request(vertex as u32, 1) };

@@ -44,7 +44,7 @@ pub(super) struct TaskOrder {
 }
 
 impl TaskOrder {
-    /*>>from_values*/ pub fn of(values: &Values) -> Self {
+    pub fn from_values(values: &Values) -> Self {
         let values = values.by_key(PARAMS);
         Self { decreasing: values.flag("decreasing"), window: values.integer("window") as usize }
     }

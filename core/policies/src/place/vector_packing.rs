@@ -14,7 +14,9 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     source: "Panigrahy et al. 2011; Korf 2003",
     measure: Measure::Count,
     params: PARAMS,
-    build: |values| Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| cheapest_plan(waiting, nodes, |_| 1))),
+    build: |values| {
+        Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| cheapest_plan(waiting, nodes, |_| 1)))
+    },
 };
 
 #[cfg(test)]

@@ -37,7 +37,7 @@ impl Predictor for Estimate {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{features, read};
+    use crate::predict::tests::{build_predictor, features};
     use crate::predict::{Features, PredictPolicy};
     use switchyard_base::clock::Duration;
     use switchyard_base::policy::Value;
@@ -46,8 +46,8 @@ mod tests {
     fn prediction_is_the_estimate_times_the_factor() {
         let task = Features { estimate: Some(Duration(300)), ..features(0) };
         let half = PredictPolicy::new("estimate").unwrap().with("factor", Value::Real(0.5));
-        assert_eq!(read("estimate").predict(&task), Some(Duration(300)));
+        assert_eq!(build_predictor("estimate").predict(&task), Some(Duration(300)));
         assert_eq!(half.build().predict(&task), Some(Duration(150)));
-        assert_eq!(read("estimate").predict(&features(0)), None);
+        assert_eq!(build_predictor("estimate").predict(&features(0)), None);
     }
 }

@@ -32,12 +32,12 @@ impl Predictor for Exact {
 #[cfg(test)]
 mod tests {
     use crate::predict::Features;
-    use crate::predict::tests::{features, read};
+    use crate::predict::tests::{build_predictor, features};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn prediction_is_always_the_true_work() {
-        let mut predictor = read("exact");
+        let mut predictor = build_predictor("exact");
         predictor.learn(&features(0), Duration(7));
         assert_eq!(predictor.predict(&Features { estimate: Some(Duration(9)), ..features(0) }), None);
     }

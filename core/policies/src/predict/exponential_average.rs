@@ -71,12 +71,12 @@ impl Predictor for ExponentialAverage {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{features, read};
+    use crate::predict::tests::{build_predictor, features};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn predictions_match_the_textbook_example() {
-        let mut predictor = read(r#"{"exponential_average": {"initial": "10us"}}"#);
+        let mut predictor = build_predictor(r#"{"exponential_average": {"initial": "10us"}}"#);
         let mut predictions = vec![predictor.predict(&features(0)).unwrap().0];
         for work in [6, 4, 6, 4, 13, 13, 13] {
             predictor.learn(&features(0), Duration(work));
@@ -89,7 +89,8 @@ mod tests {
     #[test]
     fn alpha_0_keeps_the_first_guess_and_alpha_1_repeats_the_last() {
         for (alpha, expected) in [(0.0, 5), (1.0, 2)] {
-            let mut predictor = read(&format!(r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#));
+            let mut predictor =
+                build_predictor(&format!(r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#));
             [7, 9, 2].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
         }
@@ -97,7 +98,7 @@ mod tests {
 
     #[test]
     fn scope_all_shares_one_history() {
-        let mut predictor = read(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
+        let mut predictor = build_predictor(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
         predictor.learn(&features(0), Duration(7));
         assert_eq!(predictor.predict(&features(3)), Some(Duration(7)));
     }

@@ -1,19 +1,19 @@
 //! Tests of how the cost of a prediction grows; see [`switchyard_support::growth`]. A predictor stores nothing about waiting tasks, so the sizes here count the tasks that it has learnt from.
 
-use super::tests::{features, read};
+use super::tests::{build_predictor, features};
 use super::{Features, Predict};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
 
-/*>>STEPS*/ const TURNS: u64 = 50;
+const STEPS: u64 = 50;
 
-/// Runs the measured decisions of every policy at every size. `assert_no_bend` finds this test by its name.
+/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test by its name.
 #[test]
 fn decides() {
     for entry in Predict::TABLE {
-        let mut predictor = read(entry.key);
+        let mut predictor = build_predictor(entry.key);
         let mut rng = Rng::stream(1, "growth");
         let mut learnt = 0;
         let task = Features { estimate: Some(Duration::SECOND), ..features(0) };
@@ -21,7 +21,7 @@ fn decides() {
         for &size in sizes() {
             (learnt..size).for_each(|_| predictor.learn(&task, work()));
             learnt = size;
-            counted(TURNS, &mut || {
+            counted(STEPS, &mut || {
                 assert_ne!(predictor.predict(&task), Some(Duration::ZERO), "{}", entry.key);
                 predictor.learn(&task, work());
             });
@@ -33,5 +33,5 @@ fn decides() {
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Predict::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();
-    assert_no_bend("predict", &rows, TURNS);
+    assert_cost_scales("predict", &rows, STEPS);
 }

@@ -48,7 +48,7 @@ struct LeastSquares {
 /// The fitted model and the range of observed lengths for one scope.
 #[derive(Clone)]
 struct Observations {
-    /*>>model*/ line: LinearModel<FEATURE_COUNT>,
+    model: LinearModel<FEATURE_COUNT>,
     shortest: f64,
     longest: f64,
 }
@@ -93,8 +93,8 @@ impl<const N: usize> LinearModel<N> {
                 *x_entry = cosine * b - sine * a;
             }
             let old_z = self.z[row];
-self.z[row] = cosine * old_z + sine * y;
-y = cosine * y - sine * old_z;
+            self.z[row] = cosine * old_z + sine * y;
+            y = cosine * y - sine * old_z;
         }
     }
 
@@ -115,22 +115,31 @@ fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
     let estimate = task.estimate.map_or(0.0, |estimate| estimate.0 as f64 / 1e6);
     let has_estimate = f64::from(u8::from(task.estimate.is_some()));
     let demand = task.demand;
-    [1.0, estimate, has_estimate, amount(demand.cpu), amount(demand.memory), amount(demand.disk), f64::from(task.priority)]
+    [
+        1.0,
+        estimate,
+        has_estimate,
+        amount(demand.cpu),
+        amount(demand.memory),
+        amount(demand.disk),
+        f64::from(task.priority),
+    ]
 }
 
 impl Predictor for LeastSquares {
     fn predict(&self, task: &Features) -> Option<Duration> {
         let Some(Some(history)) = self.observations.get(task) else { return Some(self.initial) };
-        let seconds: f64 = history.line.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
+        let seconds: f64 = history.model.theta().iter().zip(feature_vector(task)).map(|(theta, x)| theta * x).sum();
         Some(to_duration(seconds.clamp(history.shortest / 2.0, history.longest * 2.0) * 1e6))
     }
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let seconds = work.0 as f64 / 1e6;
         let forgetting = self.forgetting;
-        let new_history = || Observations { line: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
+        let new_history =
+            || Observations { model: LinearModel::new(INITIAL_DIAGONAL), shortest: seconds, longest: seconds };
         let history = self.observations.get_mut(task).get_or_insert_with(new_history);
-        history.line.learn(feature_vector(task), seconds, forgetting);
+        history.model.learn(feature_vector(task), seconds, forgetting);
         history.shortest = history.shortest.min(seconds);
         history.longest = history.longest.max(seconds);
     }
@@ -143,7 +152,7 @@ impl Predictor for LeastSquares {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::predict::tests::{features, read};
+    use crate::predict::tests::{build_predictor, features};
 
     /// NIST StRD, Norris: x, y; certified intercept −0.262323073774029 and slope 1.00211681802045.
     const NORRIS: [(f64, f64); 36] = [
@@ -198,7 +207,7 @@ mod tests {
 
     #[test]
     fn constant_overestimation_is_corrected() {
-        let mut predictor = read("least_squares");
+        let mut predictor = build_predictor("least_squares");
         let with_estimate = |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
         assert_eq!(predictor.predict(&with_estimate(30)), Some(Duration::from_secs(10)), "nothing is known yet");
         for work in [4, 9, 2, 7, 5] {
@@ -212,8 +221,8 @@ mod tests {
 
     #[test]
     fn forgetting_discounts_old_tasks() {
-        let mut steady = read("least_squares");
-        let mut forgetful = read(r#"{"least_squares": {"forgetting": 0.8}}"#);
+        let mut steady = build_predictor("least_squares");
+        let mut forgetful = build_predictor(r#"{"least_squares": {"forgetting": 0.8}}"#);
         for work in [[3; 30], [9; 30]].concat() {
             steady.learn(&features(0), Duration::from_secs(work));
             forgetful.learn(&features(0), Duration::from_secs(work));
@@ -225,7 +234,7 @@ mod tests {
 
     #[test]
     fn extreme_lengths_keep_predictions_in_range() {
-        let mut predictor = read(r#"{"least_squares": {"forgetting": 0.5}}"#);
+        let mut predictor = build_predictor(r#"{"least_squares": {"forgetting": 0.5}}"#);
         for round in 0..2_000_u64 {
             let work = if round % 3 == 0 { Duration::ZERO } else { Duration(LONGEST) };
             predictor.learn(&Features { priority: round as i32, ..features(0) }, work);

@@ -18,12 +18,12 @@ const PER_TENANT: usize = 1;
 pub(super) struct PerScope<T> {
     /// Index of the selected option of [`PER`].
     scope: usize,
-    /*>>states*/ known: Vec<T>,
+    states: Vec<T>,
 }
 
 impl<T: Clone + Default> PerScope<T> {
     pub fn new(scope: usize) -> Self {
-        Self { scope, known: Vec::new() }
+        Self { scope, states: Vec::new() }
     }
 
     fn index(&self, task: &Features) -> usize {
@@ -36,15 +36,15 @@ impl<T: Clone + Default> PerScope<T> {
 
     /// Returns the state of the scope of `task`, or `None` if it has not been created.
     pub fn get(&self, task: &Features) -> Option<&T> {
-        self.known.get(self.index(task))
+        self.states.get(self.index(task))
     }
 
     /// Returns the state of the scope of `task` mutably, creating it if necessary.
     pub fn get_mut(&mut self, task: &Features) -> &mut T {
         let index = self.index(task);
-        if self.known.len() <= index {
-            self.known.resize(index + 1, T::default());
+        if self.states.len() <= index {
+            self.states.resize(index + 1, T::default());
         }
-        &mut self.known[index]
+        &mut self.states[index]
     }
 }

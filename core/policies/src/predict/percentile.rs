@@ -77,13 +77,14 @@ impl Predictor for Percentile {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{features, read};
+    use crate::predict::tests::{build_predictor, features};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn percentiles_are_nearest_rank() {
         for (percent, expected) in [(5, 15), (30, 20), (40, 20), (50, 35), (100, 50)] {
-            let mut predictor = read(&format!(r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#));
+            let mut predictor =
+                build_predictor(&format!(r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(7)));
             [40, 15, 50, 20, 35].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
             assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
@@ -92,7 +93,7 @@ mod tests {
 
     #[test]
     fn old_tasks_are_forgotten() {
-        let mut predictor = read(r#"{"percentile": {"percent": 100, "window": 2}}"#);
+        let mut predictor = build_predictor(r#"{"percentile": {"percent": 100, "window": 2}}"#);
         [9, 3, 4].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
         assert_eq!(predictor.predict(&features(0)), Some(Duration(4)));
     }

@@ -128,8 +128,9 @@ impl Backfill {
     /// Returns the first task without a reservation that can run now without delaying any reservation, and its node.
     fn backfill_candidate(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.min_request().need());
-        let index =
-            self.waiting.find(self.front, |min_request| gaps.first_fitting_node(&min_request.need(), min_request.work).is_some())?;
+        let index = self
+            .waiting
+            .find(self.front, |min_request| gaps.first_fitting_node(&min_request.need(), min_request.work).is_some())?;
         let item = &self.waiting.get(index)?.item;
         Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }

@@ -55,7 +55,7 @@ struct Feedback {
 
 impl Feedback {
     fn level_of(&self, item: &Item) -> usize {
-        LevelPosition::of(item).level.min(self.waiting.lowest())
+        LevelPosition::from_item(item).level.min(self.waiting.lowest())
     }
 }
 
@@ -91,7 +91,7 @@ impl QueueDiscipline for Feedback {
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        LevelPosition::of(item).key()
+        LevelPosition::from_item(item).key()
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {

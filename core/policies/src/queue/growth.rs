@@ -6,9 +6,9 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
 
-/*>>STEPS*/ const TURNS: u64 = 50;
+const STEPS: u64 = 50;
 
 /// Returns every discipline with default parameters, except that `conservative` is limited to 100 reservations, plus `priority` with aging.
 fn policies() -> Vec<String> {
@@ -21,22 +21,22 @@ fn policies() -> Vec<String> {
 }
 
 /// A machine that is always busy, with a queue of constant length.
-/*>>BusyMachine*/ struct Busy {
+struct BusyMachine {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
     held: Vec<Held>,
     rng: Rng,
     now: Time,
-    /*>>next_task*/ next: u32,
+    next_task: u32,
 }
 
-impl Busy {
+impl BusyMachine {
     fn new(policy: &str, waiting: u32) -> Self {
         let capacity = Resources { cpu: 16, memory: 0, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
         let queue = parse_policy(policy).build();
         let rng = Rng::stream(1, "growth");
-        let mut busy = Self { queue, machine, held: Vec::new(), rng, now: Time(0), next: 0 };
+        let mut busy = Self { queue, machine, held: Vec::new(), rng, now: Time(0), next_task: 0 };
         (0..waiting).for_each(|_| busy.arrive());
         busy.fill();
         busy
@@ -52,9 +52,9 @@ impl Busy {
             period: Duration(1_000 + rng.below(1_000_000)),
             tenant: TenantId(rng.below(20) as u16),
             demand: Resources { cpu: 1 + rng.below(4) as u32, memory: 0, disk: 0 },
-            ..item(self.next, self.now.0, work, rng.below(10) as i32)
+            ..item(self.next_task, self.now.0, work, rng.below(10) as i32)
         };
-        self.next += 1;
+        self.next_task += 1;
         self.queue.enqueue(self.now, item, EnqueueReason::Arrived);
     }
 
@@ -75,7 +75,7 @@ impl Busy {
     }
 
     /// Advances to the next end of a task or slice. A finished task is replaced by a new arrival.
-    /*>>step*/ fn turn(&mut self) {
+    fn step(&mut self) {
         let end = |held: &Held| {
             held.since
                 + self.queue.slice(&held.item).map_or(held.item.remaining, |slice| slice.min(held.item.remaining))
@@ -96,13 +96,13 @@ impl Busy {
     }
 }
 
-/// Runs the measured decisions of every policy at every size. `assert_no_bend` finds this test by its name.
+/// Runs the measured decisions of every policy at every size. `assert_cost_scales` finds this test by its name.
 #[test]
 fn decides() {
     for policy in policies() {
         for &size in sizes() {
-            let mut busy = Busy::new(&policy, size);
-            counted(TURNS, &mut || busy.turn());
+            let mut busy = BusyMachine::new(&policy, size);
+            counted(STEPS, &mut || busy.step());
             assert!(busy.queue.len() + busy.held.len() >= size as usize, "{policy}");
         }
     }
@@ -112,5 +112,5 @@ fn decides() {
 #[test]
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = policies().into_iter().map(|policy| Row { policy, window: 1 }).collect();
-    assert_no_bend("queue", &rows, TURNS);
+    assert_cost_scales("queue", &rows, STEPS);
 }

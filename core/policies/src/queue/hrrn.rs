@@ -111,7 +111,7 @@ impl QueueDiscipline for Hrrn {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::kinetic::tests::{agrees_with_a_search, any_item};
+    use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
     use crate::queue::one_worker::{gantt, item};
 
     /// Stallings, table 9.5.
@@ -137,10 +137,11 @@ mod tests {
 
     #[test]
     fn head_matches_a_linear_search() {
-        let linear_search = |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
+        let linear_search =
+            |now: Time, items: &[Item]| items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task);
         for seed in 0..20 {
             let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
-            agrees_with_a_search(seed, &mut queue, any_item, linear_search, |item| Some(item.task));
+            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| Some(item.task));
         }
     }
 }

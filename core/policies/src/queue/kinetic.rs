@@ -41,7 +41,7 @@ impl<O: KineticOrder> KineticTournament<O> {
             let width = self.waiting.len().next_power_of_two();
             self.matches = vec![UNPLAYED; width - 1];
         }
-        self.replay(self.waiting.len() - 1);
+        self.invalidate_path(self.waiting.len() - 1);
     }
 
     pub fn first(&mut self, now: Time) -> Option<&Item> {
@@ -63,13 +63,13 @@ impl<O: KineticOrder> KineticTournament<O> {
     }
 
     fn take(&mut self, index: usize) -> Item {
-        self.replay(index);
-        self.replay(self.waiting.len() - 1);
+        self.invalidate_path(index);
+        self.invalidate_path(self.waiting.len() - 1);
         self.waiting.swap_remove(index)
     }
 
     /// Marks the matches on the path from the task at `index` to the final for replay.
-    /*>>invalidate_path*/ fn replay(&mut self, index: usize) {
+    fn invalidate_path(&mut self, index: usize) {
         let mut node = index + self.matches.len();
         while node > 0 {
             node = (node - 1) / 2;
@@ -115,7 +115,7 @@ pub(super) mod tests {
     use switchyard_base::rng::Rng;
 
     /// Asserts throughout a random run that `queue` offers the task found by a linear search. `expected_head` does the search, and `identify` maps the offered task to a comparable value.
-    /*>>assert_matches_linear_search*/ pub fn agrees_with_a_search<K: Ord>(
+    pub fn assert_matches_linear_search<K: Ord>(
         seed: u64,
         queue: &mut dyn QueueDiscipline,
         make_item: impl Fn(&mut Rng, Time, u32) -> Item,
@@ -155,7 +155,7 @@ pub(super) mod tests {
     }
 
     /// Returns a random task, which may already have waited and run.
-    /*>>random_item*/ pub fn any_item(rng: &mut Rng, now: Time, id: u32) -> Item {
+    pub fn random_item(rng: &mut Rng, now: Time, id: u32) -> Item {
         let work = Duration(rng.below(300) * rng.below(4));
         let done = Duration(rng.below(40) * rng.below(2));
         Item {

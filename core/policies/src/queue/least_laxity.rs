@@ -52,7 +52,7 @@ struct LeastLaxity {
     tick: Duration,
 }
 
-/*>>RUNNING*/ const RUNS: i64 = 1;
+const RUNNING: i64 = 1;
 
 fn ran_until_mark(now: Time) -> i64 {
     -1 - time_key(now)
@@ -71,7 +71,7 @@ impl Laxity {
             return i64::MAX;
         }
         let laxity = time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub(item.remaining.0 as i64);
-        if item.mark == RUNS || item.mark == ran_until_mark(now) {
+        if item.mark == RUNNING || item.mark == ran_until_mark(now) {
             laxity.saturating_sub(self.hysteresis.0 as i64)
         } else {
             laxity
@@ -102,7 +102,7 @@ impl QueueDiscipline for LeastLaxity {
     }
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
-        Some(Item { mark: RUNS, ..self.waiting.pop(now)? })
+        Some(Item { mark: RUNNING, ..self.waiting.pop(now)? })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
@@ -137,7 +137,7 @@ impl QueueDiscipline for LeastLaxity {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::kinetic::tests::{agrees_with_a_search, any_item};
+    use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
     use crate::queue::one_worker::gantt;
 
     #[test]
@@ -174,7 +174,7 @@ mod tests {
                 items.iter().min_by_key(|item| order.sort_key(now, item)).map(|item| item.task)
             };
             let mut queue = LeastLaxity { waiting: KineticTournament::new(order.clone()), tick: Duration(1) };
-            agrees_with_a_search(seed, &mut queue, any_item, linear_search, |item| Some(item.task));
+            assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| Some(item.task));
         }
     }
 }

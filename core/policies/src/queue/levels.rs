@@ -28,7 +28,7 @@ pub(super) struct LevelPosition {
 }
 
 impl LevelPosition {
-    /*>>from_item*/ pub fn of(item: &Item) -> Self {
+    pub fn from_item(item: &Item) -> Self {
         let fields = item.mark >> TURN_BITS;
         Self {
             level: (fields >> SPENT_BITS) as usize,
@@ -90,11 +90,12 @@ impl Levels {
 
     /// Reinserts a task at the position stored in its mark.
     pub fn put_back(&mut self, item: Item) {
-        let LevelPosition { level, turn, .. } = LevelPosition::of(&item);
+        let LevelPosition { level, turn, .. } = LevelPosition::from_item(&item);
         let Level { waiting, head, tail } = &mut self.levels[level];
         *head = (*head).min(turn - 1);
         *tail = (*tail).max(turn);
-        let index = waiting.iter().position(|other| LevelPosition::of(other).turn > turn).unwrap_or(waiting.len());
+        let index =
+            waiting.iter().position(|other| LevelPosition::from_item(other).turn > turn).unwrap_or(waiting.len());
         waiting.insert(index, item);
     }
 
@@ -143,7 +144,7 @@ impl Levels {
 
 /// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
 pub(super) fn raised(item: &Item, shift: i64) -> Item {
-    let turn = LevelPosition::of(item).turn + shift;
+    let turn = LevelPosition::from_item(item).turn + shift;
     Item { mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(), unspent: Duration::ZERO, ..*item }
 }
 
@@ -161,10 +162,10 @@ mod tests {
             LevelPosition { level: 0, slices_spent: 0, turn: -1 },
         ] {
             let marked = Item { mark: position.to_mark(), ..item(0, 0, 1, 0) };
-            assert_eq!(LevelPosition::of(&marked), position);
+            assert_eq!(LevelPosition::from_item(&marked), position);
             assert_eq!(level_of(position.key()), position.level as i64);
         }
-        assert_eq!(LevelPosition::of(&item(0, 0, 1, 0)), LevelPosition { level: 0, slices_spent: 0, turn: 0 });
+        assert_eq!(LevelPosition::from_item(&item(0, 0, 1, 0)), LevelPosition { level: 0, slices_spent: 0, turn: 0 });
     }
 
     #[test]

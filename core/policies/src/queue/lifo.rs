@@ -16,7 +16,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Maurer: Fail at Scale (2015)",
     measure: Measure::Wait,
     params: &[Param::integer("above", 0, 1_000_000, 0, "Queue length up to which the oldest task runs first.")],
-    build: |values| Box::new(Lifo { fifo_length_max: values.by_key(ENTRY.params).count("above") as usize, waiting: VecDeque::new() }),
+    build: |values| {
+        Box::new(Lifo {
+            fifo_length_max: values.by_key(ENTRY.params).count("above") as usize,
+            waiting: VecDeque::new(),
+        })
+    },
 };
 
 #[derive(Clone)]

@@ -20,7 +20,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         RECLAIM,
     ],
-    build: |values| TenantQueues::boxed(|&[cpu, ..], _total| Share { numerator: cpu, denominator: 1_000 }, values.by_key(ENTRY.params)),
+    build: |values| {
+        TenantQueues::boxed(
+            |&[cpu, ..], _total| Share { numerator: cpu, denominator: 1_000 },
+            values.by_key(ENTRY.params),
+        )
+    },
 };
 
 #[cfg(test)]

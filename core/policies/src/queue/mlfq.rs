@@ -83,18 +83,18 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     build: |values| {
         let values = values.by_key(ENTRY.params);
         let levels = values.integer("num_queues") as usize;
-        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::of(level, values.as_slice())).collect();
+        let order: Vec<_> = (0..levels).map(|level| LevelDiscipline::for_level(level, values.as_slice())).collect();
         let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
-            by_length: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
+            sjf_levels: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
             order,
             preempted_to_back: values.flag("preempted_to_back"),
             waiting: Levels::new(levels),
             quantum: per_level(levels, values.durations("quantum"), Duration::SECOND),
             allotment: per_level(levels, values.integers("allotment"), 1),
-            period: values.duration("boost"),
-            stay: values.flag("stay"),
-            bump: values.flag("iobump"),
+            boost_period: values.duration("boost"),
+            io_resets_allotment: values.flag("stay"),
+            io_returns_to_front: values.flag("iobump"),
             shifts: Vec::new(),
         })
     },
@@ -118,7 +118,7 @@ pub enum LevelDiscipline {
 
 impl LevelDiscipline {
     /// Returns the discipline of `level` (0 is the highest), given the values of `mlfq`'s parameters. A level in both `fcfs_levels` and `sjf_levels` is SJF.
-    /*>>for_level*/ pub fn of<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
+    pub fn for_level<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
         let is_listed =
             |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
         ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param.key {
@@ -136,15 +136,15 @@ const RUNNING: i64 = SPENT_MAX;
 struct Mlfq {
     waiting: Levels,
     /// The SJF levels, highest first, each with its tasks. These levels are empty in `waiting`.
-    /*>>sjf_levels*/ by_length: Vec<(usize, TaskHeap<i64>)>,
+    sjf_levels: Vec<(usize, TaskHeap<i64>)>,
     /// The discipline of each level.
     order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
     allotment: Vec<i64>,
     /// Interval between priority boosts; zero disables them.
-    /*>>boost_period*/ period: Duration,
-    /*>>io_resets_allotment*/ stay: bool,
-    /*>>io_returns_to_front*/ bump: bool,
+    boost_period: Duration,
+    io_resets_allotment: bool,
+    io_returns_to_front: bool,
     preempted_to_back: bool,
     /// The offset that the last boost added to the turns (sequence numbers) of each level.
     shifts: Vec<i64>,
@@ -152,7 +152,7 @@ struct Mlfq {
 
 impl Mlfq {
     /// Returns a task's level and number of spent slices after it uses up one more slice.
-    /*>>after_slice*/ fn charged(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
+    fn after_slice(&self, LevelPosition { level, slices_spent, .. }: LevelPosition) -> (usize, i64) {
         if slices_spent + 1 >= self.allotment[level] {
             ((level + 1).min(self.waiting.lowest()), 0)
         } else {
@@ -161,23 +161,25 @@ impl Mlfq {
     }
 
     /// Adds `item` to `level` if that is an SJF level, and otherwise returns it.
-    /*>>push_if_sjf*/ fn push_by_length(&mut self, level: usize, item: Item) -> Option<Item> {
-        let Some((_, tasks)) = self.by_length.iter_mut().find(|(sjf_level, _)| *sjf_level == level) else { return Some(item) };
+    fn push_if_sjf(&mut self, level: usize, item: Item) -> Option<Item> {
+        let Some((_, tasks)) = self.sjf_levels.iter_mut().find(|(sjf_level, _)| *sjf_level == level) else {
+            return Some(item);
+        };
         let mark = LevelPosition { level, slices_spent: 0, turn: 0 }.to_mark();
         tasks.push_by_arrival(item.remaining.0 as i64, Item { mark, unspent: Duration::ZERO, ..item });
         None
     }
 
     /// Returns the index in `sjf_levels` of the level that runs next, if it is an SJF level.
-    /*>>next_sjf_level*/ fn next_by_length(&self) -> Option<usize> {
-        let index = self.by_length.iter().position(|(_, tasks)| tasks.len() > 0)?;
-        let is_higher = |other: &Item| self.by_length[index].0 < self.position_of(other).level;
+    fn next_sjf_level(&self) -> Option<usize> {
+        let index = self.sjf_levels.iter().position(|(_, tasks)| tasks.len() > 0)?;
+        let is_higher = |other: &Item| self.sjf_levels[index].0 < self.position_of(other).level;
         self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
     /// Returns the task's position, clamped to an existing level because another leader may have written the mark.
     fn position_of(&self, item: &Item) -> LevelPosition {
-        let position = LevelPosition::of(item);
+        let position = LevelPosition::from_item(item);
         LevelPosition { level: position.level.min(self.waiting.lowest()), ..position }
     }
 }
@@ -190,40 +192,43 @@ impl QueueDiscipline for Mlfq {
         }
         let (level, spent) = match reason {
             EnqueueReason::Arrived => (0, 0),
-            EnqueueReason::Expired => self.charged(position),
+            EnqueueReason::Expired => self.after_slice(position),
             _ => (position.level, position.slices_spent),
         };
-        let Some(item) = self.push_by_length(level, item) else { return };
+        let Some(item) = self.push_if_sjf(level, item) else { return };
         match reason {
             EnqueueReason::Preempted if !self.preempted_to_back => {
                 self.waiting.put_back(Item { mark: position.to_mark(), ..item });
             }
-            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(level, spent, item),
+            EnqueueReason::Unblocked if self.io_returns_to_front => self.waiting.push_front(level, spent, item),
             EnqueueReason::Unblocked => self.waiting.push_back(level, spent, item),
             _ => self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item }),
         }
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.next_by_length().map_or(self.waiting.first(), |index| self.by_length[index].1.first())
+        self.next_sjf_level().map_or(self.waiting.first(), |index| self.sjf_levels[index].1.first())
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        let Some(index) = self.next_by_length() else { return self.waiting.pop() };
-        let item = self.by_length[index].1.pop()?;
-        Some(Item { mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::of(&item) }.to_mark(), ..item })
+        let Some(index) = self.next_sjf_level() else { return self.waiting.pop() };
+        let item = self.sjf_levels[index].1.pop()?;
+        Some(Item {
+            mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::from_item(&item) }.to_mark(),
+            ..item
+        })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task).or_else(|| self.by_length.iter_mut().find_map(|(_, tasks)| tasks.remove(task)))
+        self.waiting.remove(task).or_else(|| self.sjf_levels.iter_mut().find_map(|(_, tasks)| tasks.remove(task)))
     }
 
     fn len(&self) -> usize {
-        self.waiting.len() + self.by_length.iter().map(|(_, tasks)| tasks.len()).sum::<usize>()
+        self.waiting.len() + self.sjf_levels.iter().map(|(_, tasks)| tasks.len()).sum::<usize>()
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
-        let sjf_items = self.by_length.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
+        let sjf_items = self.sjf_levels.iter().flat_map(|(_, tasks)| tasks.iter().map(|waiting| &waiting.item));
         self.waiting.iter().chain(sjf_items).any(predicate)
     }
 
@@ -258,30 +263,30 @@ impl QueueDiscipline for Mlfq {
     fn block(&self, item: &mut Item) {
         let mut position = self.position_of(item);
         let is_slice_used_up = item.unspent.is_zero() && self.order[position.level] == LevelDiscipline::RoundRobin;
-        if self.stay {
+        if self.io_resets_allotment {
             position.slices_spent = 0;
             item.unspent = Duration::ZERO;
         }
         if is_slice_used_up {
-            (position.level, position.slices_spent) = self.charged(position);
+            (position.level, position.slices_spent) = self.after_slice(position);
         }
         item.mark = position.to_mark();
     }
 
     fn next_boost(&self, now: Time) -> Option<Time> {
-        let period = self.period.0;
+        let period = self.boost_period.0;
         (period > 0).then(|| Time((now.0 / period).saturating_add(1).saturating_mul(period)))
     }
 
     fn boost(&mut self) {
-        for (level, tasks) in &mut self.by_length {
+        for (level, tasks) in &mut self.sjf_levels {
             std::iter::from_fn(|| tasks.pop()).for_each(|item| self.waiting.push_back(*level, 0, item));
         }
         self.shifts = self.waiting.raise_all();
         while self.order[0] == LevelDiscipline::Sjf
             && let Some(item) = self.waiting.pop()
         {
-            self.push_by_length(0, item);
+            self.push_if_sjf(0, item);
         }
     }
 

@@ -15,8 +15,8 @@ pub(crate) fn gantt(policy: &str, processors: u32, jobs: &str) -> String {
 /// Returns the Gantt chart of `jobs` on a machine with the given `processors` and `memory`.
 pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs: &str) -> String {
     let mut harness = Harness::new(policy, processors, memory, jobs);
-    while harness.turn() {}
-    let bars = harness.done.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));
+    while harness.step() {}
+    let bars = harness.bars.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));
     bars.collect::<Vec<_>>().join(" ")
 }
 
@@ -24,7 +24,7 @@ pub(crate) fn gantt_with_memory(policy: &str, processors: u32, memory: u32, jobs
 pub(crate) fn promised_starts(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
     let mut harness = Harness::new(policy, processors, 0, jobs);
     while !harness.arrivals.is_empty() {
-        harness.turn();
+        harness.step();
     }
     let mut starts = Vec::new();
     harness.queue.for_each(&mut |item| starts.push(u64::try_from(harness.queue.key(Time(harness.now), item))));
@@ -39,7 +39,7 @@ struct Harness {
     /// The running jobs, each with its true end time.
     running: Vec<(Held, u64)>,
     now: u64,
-    /*>>bars*/ done: Vec<(u32, u64, u64)>,
+    bars: Vec<(u32, u64, u64)>,
 }
 
 impl Harness {
@@ -48,11 +48,11 @@ impl Harness {
         arrivals.sort_by_key(|item| std::cmp::Reverse((item.arrival, item.task)));
         let capacity = Resources { cpu: processors, memory, disk: 0 };
         let machine = Machine { node: NodeId(0), up: true, capacity, free: capacity, speed: 1_000 };
-        Self { queue: parse_policy(policy).build(), machine, arrivals, running: Vec::new(), now: 0, done: Vec::new() }
+        Self { queue: parse_policy(policy).build(), machine, arrivals, running: Vec::new(), now: 0, bars: Vec::new() }
     }
 
     /// Advances to the next arrival or completion. Returns `false` if there is none.
-    /*>>step*/ fn turn(&mut self) -> bool {
+    fn step(&mut self) -> bool {
         let ends = self.running.iter().map(|(_, end)| *end);
         let arrivals = self.arrivals.last().map(|item| item.arrival.0);
         let Some(now) = ends.chain(arrivals).min() else { return false };
@@ -82,7 +82,7 @@ impl Harness {
         let end = self.now + item.left.get().0;
         self.machine.free.take(&item.demand);
         self.running.push((Held { item, node: NodeId(0), since: now }, end));
-        self.done.push((item.task.0, self.now, end));
+        self.bars.push((item.task.0, self.now, end));
         true
     }
 }

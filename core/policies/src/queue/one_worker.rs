@@ -88,7 +88,7 @@ pub(crate) fn run_with_io(queue: &mut dyn QueueDiscipline, items: &[Item], ios: 
     let mut now = 0;
     while let Some(next) = worker.next_event(now) {
         now = next;
-        worker.turn(now);
+        worker.step(now);
     }
     worker.bars
 }
@@ -137,7 +137,7 @@ impl Worker<'_> {
         Some(next.min(self.boost.map_or(u64::MAX, |at| at.0)).max(now))
     }
 
-    /*>>step*/ fn turn(&mut self, now: u64) {
+    fn step(&mut self, now: u64) {
         if self.running.as_ref().is_some_and(|run| run.item.queued.0 <= now && run.stops_at() <= now) {
             self.finish_or_block(now);
         }
@@ -219,7 +219,8 @@ impl Worker<'_> {
         let slice_end = self.queue.slice(&item).map_or(u64::MAX, |slice| start + slice.0);
         let io_interval = self.ios[item.task.index()].0;
         let done = item.work.0 - item.remaining.0;
-        let io_at = done.checked_div(io_interval).map_or(0, |times| item.work.0.saturating_sub((times + 1) * io_interval));
+        let io_at =
+            done.checked_div(io_interval).map_or(0, |times| item.work.0.saturating_sub((times + 1) * io_interval));
         self.last = Some(item.task);
         self.running = Some(Running { item: Item { queued: Time(start), ..item }, io_at, slice_end });
         true

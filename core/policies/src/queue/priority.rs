@@ -105,7 +105,7 @@ enum Waiting {
 
 impl Priority {
     /// Returns the tie-breaker among tasks of equal priority, which is compared before their IDs.
-    /*>>tie_breaker*/ fn turn(&mut self, item: &Item, reason: EnqueueReason) -> i64 {
+    fn tie_breaker(&mut self, item: &Item, reason: EnqueueReason) -> i64 {
         if self.quantum.is_zero() && !self.preempted_to_back {
             return item.arrival.0 as i64;
         }
@@ -124,9 +124,9 @@ impl Priority {
 
 impl QueueDiscipline for Priority {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        let tie = self.turn(&item, reason);
+        let tie = self.tie_breaker(&item, reason);
         let item = Item { mark: 0, ..item };
-let number = self.sign * i64::from(item.priority);
+        let number = self.sign * i64::from(item.priority);
         match &mut self.waiting {
             Waiting::Fixed(waiting) => waiting.push(number, tie, item),
             Waiting::Aging(waiting) => waiting.push(number, tie, item),

@@ -25,7 +25,9 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         help: "What is compared: the period, or the time from arrival to deadline (deadline monotonic).",
         kind: ParamKind::Choice { options: &["period", "deadline"], default: 0 },
     }],
-    build: |values| KeyedQueue::boxed(if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline }, true),
+    build: |values| {
+        KeyedQueue::boxed(if values.by_key(ENTRY.params).choice("by") == 0 { period } else { relative_deadline }, true)
+    },
 };
 
 fn period(item: &Item) -> i64 {

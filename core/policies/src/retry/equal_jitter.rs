@@ -13,7 +13,11 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,
-    build: |values| Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| (1.0 + turn.draw) * schedule.capped_delay(turn) / 2.0),
+    build: |values| {
+        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| {
+            (1.0 + turn.draw) * schedule.capped_delay(turn) / 2.0
+        })
+    },
 };
 
 #[cfg(test)]

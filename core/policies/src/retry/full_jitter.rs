@@ -12,7 +12,9 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,
-    build: |values| Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| turn.draw * schedule.capped_delay(turn)),
+    build: |values| {
+        Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| turn.draw * schedule.capped_delay(turn))
+    },
 };
 
 #[cfg(test)]

@@ -18,7 +18,11 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
-        Box::new(Schedule { attempts: values.count("attempts"), hedge: Some(values.duration("delay")), ..Schedule::ONCE })
+        Box::new(Schedule {
+            attempts: values.count("attempts"),
+            hedge: Some(values.duration("delay")),
+            ..Schedule::ONCE
+        })
     },
 };
 

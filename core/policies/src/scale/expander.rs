@@ -48,8 +48,9 @@ impl Packing {
 
     /// Packs `count` identical pods, and returns how many did not fit.
     pub fn add(&mut self, pod: Size, mut count: u64) -> u64 {
-        let fitting =
-            |free: &Size| (0..3).filter_map(|resource| free[resource].checked_div(pod[resource])).min().unwrap_or(u64::MAX);
+        let fitting = |free: &Size| {
+            (0..3).filter_map(|resource| free[resource].checked_div(pod[resource])).min().unwrap_or(u64::MAX)
+        };
         let mut node = 0;
         while count > 0 && node < self.nodes_max && fitting(&self.size) > 0 {
             if node == self.free.len() {
@@ -80,8 +81,8 @@ impl Packing {
             free / (self.size[resource].max(1) as f64 * self.nodes() as f64)
         };
         const CPU: usize = 0;
-const MEMORY: usize = 1;
-unused(CPU) + unused(MEMORY)
+        const MEMORY: usize = 1;
+        unused(CPU) + unused(MEMORY)
     }
 }
 
@@ -100,7 +101,8 @@ impl Expander {
     /// Returns the index of the chosen offer, or `None` if no offer schedules any pod.
     pub fn pick(self, offers: &[Offer], rng: &mut Rng) -> Option<usize> {
         let mut best = None;
-        for (index, Offer { packing, priority, price }) in offers.iter().enumerate().filter(|(_, offer)| offer.packing.pods > 0)
+        for (index, Offer { packing, priority, price }) in
+            offers.iter().enumerate().filter(|(_, offer)| offer.packing.pods > 0)
         {
             let cost = match self {
                 Self::LeastWaste => packing.waste(),

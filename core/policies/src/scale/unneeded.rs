@@ -23,7 +23,11 @@ impl Default for Rule {
 
 /// Returns the higher utilisation of two resources, each given as `[requested, capacity]`.
 pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
-    resources.iter().filter(|[_, capacity]| *capacity > 0.0).map(|[requested, capacity]| requested / capacity).fold(0.0, f64::max)
+    resources
+        .iter()
+        .filter(|[_, capacity]| *capacity > 0.0)
+        .map(|[requested, capacity]| requested / capacity)
+        .fold(0.0, f64::max)
 }
 
 /// The time since which a node has been unneeded at every check, if it is unneeded.
@@ -40,11 +44,16 @@ impl Rule {
         is_movable: impl FnOnce() -> bool,
     ) -> bool {
         since.0 = (utilisation < self.threshold && is_movable()).then(|| since.0.unwrap_or(now));
-        since.0.is_some_and(|since| now.since(since) >= self.unneeded) && self.is_calm(now, last_add)
+        since.0.is_some_and(|since| now.since(since) >= self.unneeded) && self.is_cooldown_over(now, last_add)
     }
 
     /// Returns whether no node was added within the last `delay_after_add`.
-    /*>>is_cooldown_over*/ pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
+    pub fn is_cooldown_over(&self, now: Time, last_add: Option<Time>) -> bool {
         last_add.is_none_or(|added| now >= added + self.delay_after_add)
+    }
+
+    /// The older name of [`Self::is_cooldown_over`].
+    pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
+        self.is_cooldown_over(now, last_add)
     }
 }

@@ -11,25 +11,25 @@ use switchyard_base::policy::script::ScriptSupport;
 pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
     entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),
     check: |script| super::sliders(Role::Balance, script).map(drop),
-    build: |script| Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), shown: None }),
+    build: |script| Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None }),
 };
 
 #[derive(Clone)]
 struct ScriptedBalancer {
     runner: Runner,
-    /*>>next_item*/ shown: Option<Item>,
+    next_item: Option<Item>,
 }
 
 impl Balancer for ScriptedBalancer {
     fn show(&mut self, item: &Item) {
-        self.shown = Some(*item);
+        self.next_item = Some(*item);
     }
 
     /// Calls the script's `pick`. A script reports no scores, so each candidate is scored by its number of unfinished tasks.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let offered = || nodes.iter().filter(|node| node.eligible);
         offered().next()?;
-        let task = records::request_record(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let task = records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
         let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
             Datum::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),

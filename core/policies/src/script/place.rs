@@ -10,23 +10,23 @@ use switchyard_base::policy::script::ScriptSupport;
 pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
     entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),
     check: |script| super::sliders(Role::Place, script).map(drop),
-    build: |script| Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), shown: None }),
+    build: |script| Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None }),
 };
 
 #[derive(Clone)]
 struct ScriptedPlacer {
     runner: Runner,
-    /*>>next_item*/ shown: Option<Item>,
+    next_item: Option<Item>,
 }
 
 impl Placer for ScriptedPlacer {
     fn show(&mut self, item: &Item) {
-        self.shown = Some(*item);
+        self.next_item = Some(*item);
     }
 
     fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
         let request = waiting.first()?;
-        let task = records::request_record(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let task = records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?.value;

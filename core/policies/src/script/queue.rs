@@ -33,8 +33,8 @@ struct ScriptedQueue {
     /// The waiting tasks. `Item::mark` holds a task's sequence number (`task.turn`), here and while it runs.
     waiting: TaskHeap<Key>,
     /// The state that the waiting tasks' keys have read; `None` if no function of the script can change the state.
-    /*>>key_reads*/ readers: Option<KeyReads>,
-    /*>>enqueue_count*/ turns: i64,
+    key_reads: Option<KeyReads>,
+    enqueue_count: i64,
     /// The last time passed to the queue. `remove` uses it because it has no `now` argument.
     latest: Time,
     reads_now: bool,
@@ -52,11 +52,11 @@ impl ScriptedQueue {
         let runner = Runner::new(Role::Queue, script);
         let rng = Rng::at(0, [0, 0]);
         Self {
-            readers: (runner.has_function("enqueued") || runner.has_function("dequeued")).then(KeyReads::default),
+            key_reads: (runner.has_function("enqueued") || runner.has_function("dequeued")).then(KeyReads::default),
             runner,
             rng,
             waiting: TaskHeap::default(),
-            turns: 0,
+            enqueue_count: 0,
             latest: Time::ZERO,
             reads_now: false,
             keyed_at: None,
@@ -98,7 +98,7 @@ impl ScriptedQueue {
             return self.waiting.push_by_arrival(Key::default(), item);
         };
         self.reads_now |= returned.read_last;
-        if let Some(key_reads) = &mut self.readers {
+        if let Some(key_reads) = &mut self.key_reads {
             key_reads.insert(item.mark, returned.reads);
         }
         self.waiting.push_by_arrival(key, item);
@@ -109,7 +109,7 @@ impl ScriptedQueue {
     }
 
     fn on_leave(&mut self, item: &Item) {
-        if let Some(key_reads) = &mut self.readers {
+        if let Some(key_reads) = &mut self.key_reads {
             key_reads.remove(item.mark);
         }
         self.notify("dequeued", item);
@@ -120,7 +120,7 @@ impl ScriptedQueue {
         if self.runner.has_function(function)
             && let Some(returned) = self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
             && self
-                .readers
+                .key_reads
                 .as_ref()
                 .is_some_and(|key_reads| returned.edits.iter().any(|edit| key_reads.is_affected_by(edit)))
         {
@@ -131,9 +131,9 @@ impl ScriptedQueue {
 
 impl QueueDiscipline for ScriptedQueue {
     fn enqueue(&mut self, now: Time, item: Item, _reason: EnqueueReason) {
-        self.turns += 1;
+        self.enqueue_count += 1;
         self.latest = now;
-        let item = Item { mark: self.turns, ..item };
+        let item = Item { mark: self.enqueue_count, ..item };
         self.notify("enqueued", &item);
         self.push(now, item);
     }
@@ -141,7 +141,7 @@ impl QueueDiscipline for ScriptedQueue {
     fn peek(&mut self, now: Time) -> Option<&Item> {
         self.latest = now;
         if !self.is_current(now) {
-            self.readers.iter_mut().for_each(KeyReads::clear);
+            self.key_reads.iter_mut().for_each(KeyReads::clear);
             std::mem::take(&mut self.waiting).iter().for_each(|waiting| self.push(now, waiting.item));
             self.keyed_at = Some(now);
         }

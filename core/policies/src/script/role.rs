@@ -35,8 +35,13 @@ impl Role {
     }
 
     /// Returns the role with this key.
-    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
+    pub fn from_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.key() == key)
+    }
+
+    /// The older name of [`Self::from_key`].
+    pub fn of_key(key: &str) -> Option<Self> {
+        Self::from_key(key)
     }
 
     /// Returns the script functions that this role calls, with their argument names. A script must define the first.

@@ -20,7 +20,7 @@ pub(super) struct Runner {
     /// The script's state; `None` after a call that may change it has failed, which ends the run.
     state: Option<State>,
     /// Whether the lines printed by the top-level code have yet to be recorded.
-    /*>>has_pending_output*/ is_new: Cell<bool>,
+    has_pending_output: Cell<bool>,
     /// The line that produced the last return value, for the error if that value is rejected.
     returned_at: Cell<u32>,
 }
@@ -42,7 +42,8 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Faul
             None if index == 0 => {
                 let missing = |line| Fault::new(line, format!("the script must define {signature}"));
                 let misspelt = outline.functions.iter().find(is_similar);
-                return Err(misspelt.map_or_else(|| missing(1), |function| missing(function.line).fixing(&function.name, Some(name))));
+                return Err(misspelt
+                    .map_or_else(|| missing(1), |function| missing(function.line).fixing(&function.name, Some(name))));
             }
             None => {}
         }
@@ -65,7 +66,14 @@ impl Runner {
         let state = Some(State::new(initial_state.unwrap_or_default()));
         let is_new = Cell::new(true);
         let returned_at = Cell::new(0);
-        Self { role, script: script.clone(), outline: Arc::new(outline), state, is_new, returned_at }
+        Self {
+            role,
+            script: script.clone(),
+            outline: Arc::new(outline),
+            state,
+            has_pending_output: is_new,
+            returned_at,
+        }
     }
 
     pub fn has_function(&self, function: &str) -> bool {
@@ -92,13 +100,16 @@ impl Runner {
 
     fn run(&self, function: &str, arguments: Vec<Datum>, state: State, random_seed: Option<u64>) -> Option<CallResult> {
         match &*self.outline {
-            Ok(outline) if self.is_new.get() => self.is_new.set(!meter::print(self.role, &outline.printed)),
+            Ok(outline) if self.has_pending_output.get() => {
+                self.has_pending_output.set(!meter::print(self.role, &outline.printed))
+            }
             Ok(_) => {}
             Err(fault) => return self.fail(function, fault.clone()),
         }
-        let entries = arguments.iter().map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
+        let entries =
+            arguments.iter().map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
         let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
-        let call = Call { function, arguments, state, chance: random_seed, operations };
+        let call = Call { function, arguments, state, random_seed, operations };
         let reply = interpreter::ask(request(&self.script, Some(call)));
         if let Reply::Returned(CallResult { printed, .. }) | Reply::Aborted(_, printed) = &reply {
             meter::print(self.role, printed);

@@ -5,7 +5,7 @@ use switchyard_base::hint::nearest_word;
 use switchyard_base::interpreter::UnusedName;
 
 /// Length of the prefix that identifies a function's name, so that `preem` matches `should_preempt`.
-/*>>PREFIX_LEN*/ const STEM: usize = 5;
+const PREFIX_LEN: usize = 5;
 
 /// Returns the definitions of `script` that none of `roles` uses, each with the signature that was probably intended.
 pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
@@ -15,10 +15,11 @@ pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String
     let explain = |unused: &UnusedName| {
         let lower = unused.name.to_lowercase();
         let is_similar =
-            |name: &str| lower.contains(&name[..STEM.min(name.len())]) || nearest_word(&lower, &[name]).is_some();
+            |name: &str| lower.contains(&name[..PREFIX_LEN.min(name.len())]) || nearest_word(&lower, &[name]).is_some();
         let intended = missing().find(|(name, _)| is_similar(name));
         let intended = intended.map(|(name, arguments)| runner::signature(name, arguments));
-        let should_report = if unused.is_function { called().all(|(name, _)| *name != unused.name) } else { intended.is_some() };
+        let should_report =
+            if unused.is_function { called().all(|(name, _)| *name != unused.name) } else { intended.is_some() };
         should_report.then(|| (unused.clone(), intended))
     };
     outline.unused.iter().filter_map(explain).collect()

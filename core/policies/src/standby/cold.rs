@@ -37,7 +37,7 @@ mod tests {
     #[test]
     fn failover_loses_the_writes_since_the_hourly_backup() {
         let spare = build_policy::<Standby>("cold");
-        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 400.0);
+        assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 400.0);
         assert_eq!(spare.wear, 0.0);
         assert!(!spare.serves);
     }

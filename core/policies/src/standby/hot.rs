@@ -24,7 +24,7 @@ mod tests {
     #[test]
     fn failover_loses_no_writes() {
         let spare = build_policy::<Standby>("hot");
-        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 0.0);
+        assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 0.0);
         assert_eq!(spare.wear, 1.0);
         assert!(!spare.serves);
     }

@@ -25,7 +25,7 @@ pub struct Chain {
 impl Chain {
     /// Returns the share of time in which more than `units` units are down.
     pub fn more_down_than(&self, units: u32) -> f64 {
-        if self.repairs(1) == 0.0 {
+        if self.repair_rate(1) == 0.0 {
             return 1.0;
         }
         let max = self.spares + if self.fails_while_down { self.needed } else { 1 };
@@ -33,7 +33,7 @@ impl Chain {
         let mut last_probability = 1.0;
         let mut tail_probability = 0.0;
         for down in 1..=max {
-            let next = last_probability * self.failures(down - 1) / self.repairs(down);
+            let next = last_probability * self.failure_rate(down - 1) / self.repair_rate(down);
             tail_probability = (tail_probability + if down > units { next } else { 0.0 }) / (1.0 + next);
             last_probability = next / (1.0 + next);
         }
@@ -43,18 +43,18 @@ impl Chain {
     /// Returns the mean time from all units working until the service is down.
     pub fn mttf(&self) -> f64 {
         let step = |passage_time: &mut f64, down| {
-            *passage_time = (1.0 + self.repairs(down) * *passage_time) / self.failures(down);
+            *passage_time = (1.0 + self.repair_rate(down) * *passage_time) / self.failure_rate(down);
             Some(*passage_time)
         };
         (0..=self.spares).scan(0.0, step).sum()
     }
 
-    /*>>failure_rate*/ fn failures(&self, down: u32) -> f64 {
+    fn failure_rate(&self, down: u32) -> f64 {
         let up = self.needed + self.spares - down;
         f64::from(up.min(self.needed)) * self.failure + f64::from(up.saturating_sub(self.needed)) * self.spare_failure
     }
 
-    /*>>repair_rate*/ fn repairs(&self, down: u32) -> f64 {
+    fn repair_rate(&self, down: u32) -> f64 {
         f64::from(down.min(self.crews)) * self.repair
     }
 }

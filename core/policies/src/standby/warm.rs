@@ -38,7 +38,7 @@ mod tests {
     #[test]
     fn failover_loses_the_replication_lag() {
         let spare = build_policy::<Standby>("warm");
-        assert_eq!(spare.lacks(Time(4_000_000_000)).as_secs_f64(), 5.0);
+        assert_eq!(spare.data_loss(Time(4_000_000_000)).as_secs_f64(), 5.0);
         assert_eq!(spare.wear, 0.2);
         assert!(!spare.serves);
     }

@@ -19,7 +19,9 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
         check_source(source_additions, &scenario.workload[source])
             .and_then(|()| check_served_by(additions, scenario, source))
             .map_err(|problem| problem.within(source).within("workload"))?;
-        for (index, task_additions) in source_additions.tasks.iter().enumerate().filter(|(_, task_additions)| !task_additions.io_bursts.is_empty()) {
+        for (index, task_additions) in
+            source_additions.tasks.iter().enumerate().filter(|(_, task_additions)| !task_additions.io_bursts.is_empty())
+        {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
             task.ok_or_else(|| Problem::new("", "there is no such task"))
                 .and_then(|task| check_bursts(&task_additions.io_bursts, task, scenario.policies.binding))

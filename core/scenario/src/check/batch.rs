@@ -1,6 +1,6 @@
 //! Checks of batch jobs and their queues.
 
-use super::parts::{LargestNodes, Regions, check_name, check_positive, check_range, check_traits};
+use super::parts::{LargestNodes, Regions, check_attributes, check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
@@ -19,7 +19,9 @@ pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, 
     if batch.speculate && scenario.until.is_none() {
         return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
     }
-    check_rules(batch).and_then(|()| check_jobs(scenario, batch, largest, regions)).map_err(|problem| problem.within("batch"))
+    check_rules(batch)
+        .and_then(|()| check_jobs(scenario, batch, largest, regions))
+        .map_err(|problem| problem.within("batch"))
 }
 
 fn check_rules(batch: &Batch) -> CheckResult {
@@ -53,9 +55,9 @@ fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, region
         let add_path = |problem: Problem| problem.within(index).within("jobs");
         check_job(batch, job, &batch.jobs[..index]).map_err(add_path)?;
         for (stage_index, stage) in job.stages.iter().enumerate() {
-            let attributes = job.traits_of(stage);
+            let attributes = job.attributes_of(stage);
             check_range("tasks", stage.tasks.into(), 1.0, TASKS_MAX - tasks)
-                .and_then(|()| check_traits(&attributes, regions))
+                .and_then(|()| check_attributes(&attributes, regions))
                 .and_then(|()| largest.check(&attributes))
                 .and_then(|()| check_stage(scenario, stage))
                 .map_err(|problem| add_path(problem.within(stage_index).within("stages")))?;
@@ -109,11 +111,11 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
         check_range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
     }
     // The epsilon offsets rounding errors, so that a capacity of 0.3 holds three tasks of 0.1.
-    let tasks_that_fit = |capacity: f64, demand: f64| if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX };
-    let counts = scenario
-        .nodes
-        .iter()
-        .map(|node| f64::from(node.count) * tasks_that_fit(node.cpu, stage.cpu).min(tasks_that_fit(node.memory, stage.memory)));
+    let tasks_that_fit =
+        |capacity: f64, demand: f64| if demand > 0.0 { (capacity / demand + 1e-9).floor() } else { TASKS_MAX };
+    let counts = scenario.nodes.iter().map(|node| {
+        f64::from(node.count) * tasks_that_fit(node.cpu, stage.cpu).min(tasks_that_fit(node.memory, stage.memory))
+    });
     let max_tasks = counts.sum::<f64>();
     let may_grow = !(scenario.script.is_empty() && scenario.pools().is_empty());
     if f64::from(stage.gang) > max_tasks && !may_grow {

@@ -24,7 +24,9 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
         }
         for (index, step) in scenario.script.iter().enumerate() {
-            step.input.is_supported(abilities).map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
+            step.input
+                .is_supported(abilities)
+                .map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
         }
     }
     scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
@@ -43,7 +45,8 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
     }
     parts::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
     for (index, other) in scenario.compared().iter().skip(1).enumerate() {
-        let to_problem = |(param, reason)| Problem::new(param, reason).within(other.key()).within(index).within("compare.with");
+        let to_problem =
+            |(param, reason)| Problem::new(param, reason).within(other.key()).within(index).within("compare.with");
         other.build().check().map_err(to_problem)?;
         // A lane may lack a node that the script names, or an ability that it needs.
         let lane = Scenario { control: Some(other.clone()), compare: Some(Compare::default()), ..scenario.clone() };

@@ -63,8 +63,8 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, earlier: &[Horizon
     check_range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
     check_range("tolerance", scaler.tolerance, 0.0, 1.0)?;
     check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
-    check_pace(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
-    check_pace(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
+    check_scaling_behavior(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
+    check_scaling_behavior(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
     check_each("schedule", schedule.len(), &|index| {
         let entry = &schedule[index];
         check_positive("for", entry.length)?;
@@ -76,7 +76,7 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, earlier: &[Horizon
     check_window("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
-/*>>check_scaling_behavior*/ fn check_pace(behavior: &Pace, every: Duration, percent_max: u8) -> CheckResult {
+fn check_scaling_behavior(behavior: &Pace, every: Duration, percent_max: u8) -> CheckResult {
     check_window("window", behavior.window.unwrap_or_default(), every)?;
     check_each("policies", behavior.policies.len(), &|index| {
         let PacePolicy { by, per } = behavior.policies[index];

@@ -69,7 +69,7 @@ impl Source {
     ) -> CheckResult {
         check_name("class", Some(&self.class))?;
         let defaults = self.traits();
-        check_traits(&defaults, regions)?;
+        check_attributes(&defaults, regions)?;
         // `Scenario` stores only the first of a source's calls, so any caller might reach this source. One that is never called gets a note instead of an error.
         let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
         match (&self.arrivals, self.tasks.is_empty()) {
@@ -136,7 +136,7 @@ impl Source {
             }
             check_range("output", task.output, 0.0, 1e12).map_err(add_path)?;
             let attributes = task.traits();
-            check_traits(&attributes, regions).map_err(add_path)?;
+            check_attributes(&attributes, regions).map_err(add_path)?;
             let attributes = attributes.or(*defaults);
             let demand = (attributes.cpu, attributes.memory, attributes.disk);
             if last_demand != Some(demand) {
@@ -192,7 +192,7 @@ pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Probl
 }
 
 /// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on a node.
-/*>>check_attributes*/ pub(super) fn check_traits(attributes: &TaskTraits, regions: &Regions) -> CheckResult {
+pub(super) fn check_attributes(attributes: &TaskTraits, regions: &Regions) -> CheckResult {
     for (path, amount) in [("cpu", attributes.cpu), ("memory", attributes.memory), ("disk", attributes.disk)] {
         check_range(path, amount.unwrap_or(0.0), 0.0, AMOUNT_MAX)?;
     }
@@ -210,7 +210,7 @@ pub(super) fn distribution_problem((param, message): Fault, kind: &str) -> Probl
     check_range("weight", attributes.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
     check_name("tenant", attributes.tenant)?;
     check_name("key", attributes.key)?;
-    regions.check("region", attributes.region, RegionRule::Known)
+    regions.check("region", attributes.region, RegionRule::Declared)
 }
 
 /// The `[cpu, memory, disk]` capacities of the largest nodes: those that no other node matches or exceeds in every resource.
@@ -218,7 +218,7 @@ pub(super) struct LargestNodes(Vec<[f64; 3]>);
 
 impl LargestNodes {
     /// Collects the capacities from all nodes, including those that the script and the pools add.
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         let mut sizes: Vec<[f64; 3]> = Vec::new();
         for node in all_nodes(scenario) {
             let size = [node.cpu, node.memory, node.disk];
@@ -269,19 +269,19 @@ pub(super) struct Regions {
     /// Regions that contain a node, the control plane or a client.
     used: BTreeSet<String>,
     /// Regions that appear in the latency table, or that contain a node or the control plane.
-    /*>>declared*/ known: BTreeSet<String>,
+    declared: BTreeSet<String>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum RegionRule {
     /// The region must contain a node or the control plane, or appear in the latency table.
-    /*>>Declared*/ Known,
+    Declared,
     /// Any valid name is accepted, because using it creates the region.
-    /*>>Any*/ Used,
+    Any,
 }
 
 impl Regions {
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         let nodes = all_nodes(scenario);
         let hosting_regions = nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
         let hosting_regions = hosting_regions.chain(scenario.network.control.iter().cloned());
@@ -299,15 +299,15 @@ impl Regions {
             Input::Submit(submit) => submit.region.clone(),
             _ => None,
         }));
-        Self { used, known: declared }
+        Self { used, declared }
     }
 
     /// Checks that `region`, the value at `path`, is a valid name and satisfies `rule`.
     pub fn check(&self, path: &str, region: Option<&str>, rule: RegionRule) -> CheckResult {
         check_name(path, region)?;
         match (region, rule) {
-            (Some(region), RegionRule::Known) if !self.known.contains(region) => {
-                Err(unknown(path, region, &self.known))
+            (Some(region), RegionRule::Declared) if !self.declared.contains(region) => {
+                Err(unknown_region(path, region, &self.declared))
             }
             _ => Ok(()),
         }
@@ -315,11 +315,11 @@ impl Regions {
 
     /// Checks that `region` contains a node, the control plane or a client, so that its latencies matter.
     pub fn check_used(&self, region: &str) -> CheckResult {
-        if self.used.contains(region) { Ok(()) } else { Err(unknown("", region, &self.used)) }
+        if self.used.contains(region) { Ok(()) } else { Err(unknown_region("", region, &self.used)) }
     }
 }
 
-/*>>unknown_region*/ fn unknown(path: &str, region: &str, regions: &BTreeSet<String>) -> Problem {
+fn unknown_region(path: &str, region: &str, regions: &BTreeSet<String>) -> Problem {
     let candidates: Vec<_> = regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
     let listed = if candidates.is_empty() { "none: no node has one".to_owned() } else { candidates.join(", ") };
     Problem::new(path, format!("there is no region {region:?}: the regions are {listed}{}", hint(region, &candidates)))

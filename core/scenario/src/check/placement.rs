@@ -10,12 +10,12 @@ const ENTRIES_MAX: usize = 200;
 /// Maximum amount of an extended resource. It is large because huge pages are counted in bytes.
 const EXTENDED_MAX: u64 = 1 << 50;
 /// Resources that have a dedicated field, and so cannot be extended resources.
-/*>>BUILT_IN_RESOURCES*/ const RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
+const BUILT_IN_RESOURCES: [&str; 5] = ["cpu", "memory", "disk", "ephemeral-storage", "pods"];
 
 pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
     check_labels("labels", &node.labels)?;
-    each("taints", &node.taints, |taint| check_name("key", Some(&taint.key)))?;
-    each("images", &node.images, |image| check_name("", Some(image)))?;
+    check_list_at("taints", &node.taints, |taint| check_name("key", Some(&taint.key)))?;
+    check_list_at("images", &node.images, |image| check_name("", Some(image)))?;
     check_extended(&node.extended)
 }
 
@@ -23,7 +23,7 @@ pub(super) fn check_node(node: &NodeSpec) -> CheckResult {
 pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     let check = |(name, amount): (&String, &u64)| {
         check_name("", Some(name))?;
-        if RESOURCES.contains(&name.as_str()) {
+        if BUILT_IN_RESOURCES.contains(&name.as_str()) {
             Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
         } else if *amount > EXTENDED_MAX {
             Err(Problem::new(name, format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}")))
@@ -40,11 +40,11 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
 pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_labels("labels", &service.labels)?;
     check_labels("node_selector", &service.node_selector)?;
-    each("tolerations", &service.tolerations, check_toleration)?;
+    check_list_at("tolerations", &service.tolerations, check_toleration)?;
     let node = &service.affinity.node;
     let add_path = |problem: Problem| problem.within("node").within("affinity");
-    each("required", &node.required, |labels| check_match("", labels, true)).map_err(add_path)?;
-    each("preferred", &node.preferred, |preference| {
+    check_list_at("required", &node.required, |labels| check_match("", labels, true)).map_err(add_path)?;
+    check_list_at("preferred", &node.preferred, |preference| {
         check_weight(preference.weight)?;
         check_match("labels", &preference.labels, true)
     })
@@ -52,7 +52,7 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     for (path, affinity) in [("pod", &service.affinity.pod), ("anti", &service.affinity.anti)] {
         check_pod_affinity(affinity).map_err(|problem| problem.within(path).within("affinity"))?;
     }
-    each("spread", &service.spread, |spread| {
+    check_list_at("spread", &service.spread, |spread| {
         check_name("topology", Some(&spread.topology))?;
         match (spread.max_skew, spread.min_domains) {
             (0, _) => Err(Problem::new("max_skew", "expected at least 1")),
@@ -69,13 +69,13 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
 }
 
 fn check_pod_affinity(affinity: &PodAffinity) -> CheckResult {
-    each("required", &affinity.required, |term| {
+    check_list_at("required", &affinity.required, |term| {
         check_name("topology", Some(&term.topology))?;
         check_keys("match_label_keys", &term.match_label_keys)?;
         check_keys("mismatch_label_keys", &term.mismatch_label_keys)?;
         check_match("labels", &term.labels, false)
     })?;
-    each("preferred", &affinity.preferred, |preference| {
+    check_list_at("preferred", &affinity.preferred, |preference| {
         check_weight(preference.weight)?;
         check_name("topology", Some(&preference.topology))?;
         check_keys("match_label_keys", &preference.match_label_keys)?;
@@ -106,7 +106,7 @@ fn check_weight(weight: u8) -> CheckResult {
 /// Checks a label selector. `allow_numeric` permits the operators `gt` and `lt`.
 fn check_match(path: &str, labels: &[Expression], allow_numeric: bool) -> CheckResult {
     let add_path = |problem: Problem| if path.is_empty() { problem } else { problem.within(path) };
-    each_in(labels, |expression| check_expression(expression, allow_numeric)).map_err(add_path)
+    check_list(labels, |expression| check_expression(expression, allow_numeric)).map_err(add_path)
 }
 
 fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult {
@@ -132,7 +132,7 @@ fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult
 
 /// Checks a list of label keys.
 fn check_keys(path: &str, keys: &[String]) -> CheckResult {
-    each(path, keys, |key| check_name("", Some(key)))
+    check_list_at(path, keys, |key| check_name("", Some(key)))
 }
 
 fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
@@ -142,11 +142,11 @@ fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
     labels.keys().try_for_each(|key| check_name("", Some(key))).map_err(|problem| problem.within(path))
 }
 
-/*>>check_list_at*/ fn each<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
-    each_in(items, check).map_err(|problem| problem.within(path))
+fn check_list_at<T>(path: &str, items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
+    check_list(items, check).map_err(|problem| problem.within(path))
 }
 
-/*>>check_list*/ fn each_in<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
+fn check_list<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult {
     if items.len() > ENTRIES_MAX {
         return Err(Problem::new("", format!("{} entries: expected at most {ENTRIES_MAX}", items.len())));
     }

@@ -12,8 +12,8 @@ use switchyard_policies::detect::{Method, PEERS_MAX};
 const CLIENTS_MAX: f64 = 100_000.0;
 /// Maximum number of units (workers) of a redundant service.
 const UNITS_MAX: f64 = 1_000.0;
-/*>>NEEDS_END_TIME*/ const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
-/*>>CLIENTS_WITH_DEPENDENCIES*/ const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
+const NEEDS_END_TIME: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
+const CLIENTS_WITH_DEPENDENCIES: &str = "clients cannot repeat tasks that wait for each other";
 
 /// The facts about a run that determine whether it accepts an input about clients, detectors, healing or spares.
 #[doc(hidden)]
@@ -31,8 +31,8 @@ impl ResilienceContext<'_> {
     /// Checks that the run can accept `input`. An error's path is relative to the input.
     pub fn check_input(&self, input: &Input) -> CheckResult {
         match input {
-            _ if self.has_graph && input.needs_clients() => Err(Problem::new("", DEPENDENT)),
-            Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => Err(Problem::new("", ENDLESS)),
+            _ if self.has_graph && input.needs_clients() => Err(Problem::new("", CLIENTS_WITH_DEPENDENCIES)),
+            Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => Err(Problem::new("", NEEDS_END_TIME)),
             Input::SetDetect(policy)
                 if self.workers > PEERS_MAX && matches!(policy.build().method, Method::Peers(_)) =>
             {
@@ -87,10 +87,10 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     let context = scenario.resilience_context(workers.len(), &is_worker);
     let policies = &scenario.policies;
     if scenario.is_supervised() && !context.has_end {
-        return Err(Problem::new("until", ENDLESS));
+        return Err(Problem::new("until", NEEDS_END_TIME));
     }
     if scenario.has_clients() && context.has_graph {
-        return Err(Problem::new("workload", DEPENDENT));
+        return Err(Problem::new("workload", CLIENTS_WITH_DEPENDENCIES));
     }
     for (path, input) in [
         ("policies.client", policies.client.map(Input::SetClient)),

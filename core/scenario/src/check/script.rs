@@ -1,6 +1,6 @@
 //! Checks of the scenario's script: every step must name nodes that exist at its time, and classes that the scenario has.
 
-use super::parts::{LargestNodes, Regions, check_range, check_traits};
+use super::parts::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, NODES, Problem, TASKS};
 use crate::{
@@ -18,7 +18,7 @@ use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_policies::heal::Heal;
 
 /// Maximum number of acknowledged writes that a `lying_disk` fault may lose in a crash.
-/*>>LOST_WRITES_MAX*/ const LIES_MAX: f64 = 1e6;
+const LOST_WRITES_MAX: f64 = 1e6;
 
 /// The times at which the script adds and removes a node.
 #[derive(Clone, Copy)]
@@ -31,7 +31,8 @@ struct NodeLifetime {
 pub(super) fn check(
     scenario: &Scenario,
     steps: &[Step],
-    names: Vec<String>, controls: Vec<String>,
+    names: Vec<String>,
+    controls: Vec<String>,
     largest: &LargestNodes,
     regions: &Regions,
     tasks: usize,
@@ -97,7 +98,7 @@ pub(super) fn check(
             }
             Input::LyingDisk { node, writes } => roster
                 .check_control("node", node)
-                .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LIES_MAX))
+                .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LOST_WRITES_MAX))
                 .map_err(|problem| problem.within("lying_disk")),
             Input::CorruptDisk { node, .. } => {
                 roster.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
@@ -148,10 +149,14 @@ pub(super) fn check(
             Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
-            input @ (Input::Stall(condition) | Input::Warn(condition)) if roster.selector(&condition.node).is_some() => roster
-                .check("node", &condition.node, step.at)
-                .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
-                .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
+            input @ (Input::Stall(condition) | Input::Warn(condition))
+                if roster.selector(&condition.node).is_some() =>
+            {
+                roster
+                    .check("node", &condition.node, step.at)
+                    .and_then(|()| scenario.resilience_context(workers.len(), &|_| true).check_input(input))
+                    .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
+            }
             input @ Input::SetErrors(_) => {
                 let selects_worker = |text: &str| {
                     is_worker(text) || roster.selector(text).is_some() && roster.check("", text, step.at).is_ok()
@@ -159,9 +164,9 @@ pub(super) fn check(
                 let context = scenario.resilience_context(workers.len(), &selects_worker);
                 context.check_input(input).map_err(|problem| problem.within("set_errors"))
             }
-            input => {
-                resilience.check_input(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default()))
-            }
+            input => resilience
+                .check_input(input)
+                .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
         }
         .map_err(|problem| problem.within(index))?;
     }
@@ -182,7 +187,9 @@ fn dynamic_prefixes(scenario: &Scenario) -> Vec<String> {
 }
 
 fn has_prefix(name: &str, prefixes: &[String]) -> bool {
-    prefixes.iter().any(|prefix| name.strip_prefix(prefix.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
+    prefixes
+        .iter()
+        .any(|prefix| name.strip_prefix(prefix.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
 }
 
 /// The nodes and classes that script steps may refer to.
@@ -215,7 +222,8 @@ impl<'a> Roster<'a> {
     /// Returns the control nodes in the region that `text` names.
     fn controls_in(&self, text: &str) -> impl Iterator<Item = &String> {
         let selector = Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text));
-        let is_in_region = move |index| selector.is_some_and(|selector| selector.matches_control(self.network.control_region(index)));
+        let is_in_region =
+            move |index| selector.is_some_and(|selector| selector.matches_control(self.network.control_region(index)));
         self.controls.iter().enumerate().filter(move |(index, _)| is_in_region(*index)).map(|(_, name)| name)
     }
 
@@ -312,7 +320,8 @@ impl<'a> Roster<'a> {
             )),
             (false, _) => {
                 let listed = candidates.join(", ");
-                let message = format!("there is no control node {name:?}: they are {listed}{}", hint(name, &candidates));
+                let message =
+                    format!("there is no control node {name:?}: they are {listed}{}", hint(name, &candidates));
                 Err(Problem::new(path, message))
             }
         }
@@ -356,9 +365,7 @@ impl<'a> Roster<'a> {
         self.check("node", node, at)?;
         match (factor, delay) {
             (_, Some(_)) => fail("delay", "control nodes have a delay; a worker has a factor"),
-            (None, None) => {
-                fail("factor", "expected the worker's new speed, as a factor of the one it was made with")
-            }
+            (None, None) => fail("factor", "expected the worker's new speed, as a factor of the one it was made with"),
             (Some(factor), None) => check_range("factor", *factor, 0.001, 100.0),
         }
     }
@@ -462,6 +469,6 @@ fn check_submit(
         return Err(Problem::new("count", format!("more than {TASKS} tasks in all")));
     }
     let attributes = submit.traits();
-    check_traits(&attributes, regions)?;
+    check_attributes(&attributes, regions)?;
     largest.check(&attributes)
 }

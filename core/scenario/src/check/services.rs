@@ -43,7 +43,9 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             let to_problem = |message: String| {
                 Problem::new("", message).within(name).within("depends_on").within(index).within("services")
             };
-            let Some(other) = by_name.get(name.as_str()) else { return Err(to_problem(unknown(scenario, name))) };
+            let Some(other) = by_name.get(name.as_str()) else {
+                return Err(to_problem(unknown_service_message(scenario, name)));
+            };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
                     return Err(to_problem(format!("{name} has no health check, so it never becomes healthy")));
@@ -61,7 +63,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     }
 }
 
-/*>>unknown_service_message*/ fn unknown(scenario: &Scenario, name: &str) -> String {
+fn unknown_service_message(scenario: &Scenario, name: &str) -> String {
     let candidates: Vec<_> = scenario.services.iter().map(|service| service.name.as_str()).collect();
     let listed = match candidates.len() {
         0 => "there are none".to_owned(),
@@ -74,7 +76,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
 /// Returns the service called `name`, or an error at `path` if there is none.
 pub(super) fn service_named<'s>(scenario: &'s Scenario, path: &str, name: &str) -> Result<&'s ServiceSpec, Problem> {
     let found = scenario.services.iter().find(|service| service.name == name);
-    found.ok_or_else(|| Problem::new(path, unknown(scenario, name)))
+    found.ok_or_else(|| Problem::new(path, unknown_service_message(scenario, name)))
 }
 
 pub(super) fn check_rollout(scenario: &Scenario, rollout: &Rollout) -> CheckResult {

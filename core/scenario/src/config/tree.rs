@@ -10,7 +10,7 @@ pub(crate) struct AddedKeys {
     /// Released keys that accept a new form of value.
     forms: &'static [(&'static str, AddedForm)],
     /// Released keys whose values contain further added keys.
-    /*>>children*/ parts: &'static [(&'static str, AddedKeys)],
+    children: &'static [(&'static str, AddedKeys)],
 }
 
 enum AddedForm {
@@ -24,18 +24,18 @@ enum AddedForm {
 pub(crate) const ROOT: AddedKeys = AddedKeys {
     keys: &["context_switch", "warm_up"],
     forms: &[],
-    parts: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
+    children: &[("workload", SOURCE), ("autoscale", AUTOSCALE)],
 };
 const SOURCE: AddedKeys = AddedKeys {
     keys: &["holds_worker", "served_by", "patience"],
     forms: &[("calls", AddedForm::List), ("service", AddedForm::Kinds(ServiceTime::KINDS))],
-    parts: &[("tasks", TASK)],
+    children: &[("tasks", TASK)],
 };
-const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], parts: &[] };
-const AUTOSCALE: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("services", SCALER)] };
-const SCALER: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("up", PACE)] };
-const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], parts: &[("policies", PACE_POLICY)] };
-const PACE_POLICY: AddedKeys = AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], parts: &[] };
+const TASK: AddedKeys = AddedKeys { keys: &["io_bursts"], forms: &[], children: &[] };
+const AUTOSCALE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("services", SCALER)] };
+const SCALER: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("up", PACE)] };
+const PACE: AddedKeys = AddedKeys { keys: &[], forms: &[], children: &[("policies", PACE_POLICY)] };
+const PACE_POLICY: AddedKeys = AddedKeys { keys: &[], forms: &[("by", AddedForm::LargePercent)], children: &[] };
 
 impl AddedKeys {
     /// Removes the additions from `node` and returns them as a tree with the same paths, or `None` if there are none.
@@ -53,12 +53,14 @@ impl AddedKeys {
             }
             Value::Map(pairs) => {
                 let mut extracted: Vec<_> = pairs.extract_if(.., |pair| self.is_added(pair)).collect();
-                for pair in extracted.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent))) {
+                for pair in
+                    extracted.iter().filter(|pair| matches!(self.form(&pair.key), Some(AddedForm::LargePercent)))
+                {
                     let node = Node { mark: pair.node.mark, value: Value::Text("255%".into()) };
                     pairs.push(Pair { node, ..pair.clone() });
                 }
                 for Pair { key, key_mark, node } in pairs {
-                    let nested = self.part(key).and_then(|level| level.split(node));
+                    let nested = self.child(key).and_then(|level| level.split(node));
                     extracted.extend(nested.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
                 }
                 (!extracted.is_empty()).then_some(Value::Map(extracted))
@@ -71,7 +73,7 @@ impl AddedKeys {
     /// Returns the first added key in a tree that [`Self::split`] returned.
     pub fn first_added_key<'n, 'a>(&self, extracted: &'n Node<'a>) -> Option<&'n Pair<'a>> {
         let first_in_pair =
-            |pair: &'n Pair<'a>| self.part(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node));
+            |pair: &'n Pair<'a>| self.child(&pair.key).map_or(Some(pair), |level| level.first_added_key(&pair.node));
         match &extracted.value {
             Value::List(items) => items.iter().find_map(|item| self.first_added_key(item)),
             Value::Map(pairs) => pairs.iter().find_map(first_in_pair),
@@ -87,7 +89,7 @@ impl AddedKeys {
             }
             (Value::Map(pairs), Value::Map(added_entries)) => {
                 for added in added_entries {
-                    match (pairs.iter_mut().find(|pair| pair.key == added.key), self.part(&added.key)) {
+                    match (pairs.iter_mut().find(|pair| pair.key == added.key), self.child(&added.key)) {
                         (Some(pair), Some(level)) => level.merge(&mut pair.node, added.node),
                         (Some(pair), None) => *pair = added,
                         (None, _) => pairs.push(added),
@@ -103,7 +105,7 @@ impl AddedKeys {
         let mut level = self;
         let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
         while let Some(key) = keys.next() {
-            match (level.part(key), level.form(key)) {
+            match (level.child(key), level.form(key)) {
                 (Some(nested), _) => level = nested,
                 (None, Some(AddedForm::Kinds(kinds))) if keys.next().is_none() => return kinds,
                 _ => return &[],
@@ -127,7 +129,7 @@ impl AddedKeys {
         self.forms.iter().find(|(name, _)| *name == key).map(|(_, form)| form)
     }
 
-    /*>>child*/ fn part(&self, key: &str) -> Option<&Self> {
-        self.parts.iter().find(|(name, _)| *name == key).map(|(_, level)| level)
+    fn child(&self, key: &str) -> Option<&Self> {
+        self.children.iter().find(|(name, _)| *name == key).map(|(_, level)| level)
     }
 }

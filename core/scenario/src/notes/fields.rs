@@ -15,14 +15,14 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
     let mut root = Section { path: String::new(), notes };
     general(cx, &mut root);
-    root.each("workload", &scenario.workload, |section, spec| source(cx, section, spec));
+    root.for_each("workload", &scenario.workload, |section, spec| source(cx, section, spec));
     tiers(cx, &mut root);
     scenario.faults.iter().for_each(|spec| faults(cx, &mut root.within("faults.random"), spec));
     scenario.autoscale.iter().for_each(|spec| autoscale(cx, &mut root.within("autoscale"), spec));
     scenario.batch.iter().for_each(|spec| batch(cx, &mut root.within("batch"), spec));
     cx.steps.iter().for_each(|(path, input)| step(cx, &mut root.within(&path.to_string()), input));
-    root.each("services", &scenario.services, service);
-    root.each("nodes", &scenario.nodes, |section, spec| node(cx, section, spec));
+    root.for_each("services", &scenario.services, service);
+    root.for_each("nodes", &scenario.nodes, |section, spec| node(cx, section, spec));
 }
 
 fn general(cx: &Context, section: &mut Section) {
@@ -51,7 +51,9 @@ fn step(cx: &Context, section: &mut Section, input: &Input) {
         Input::SetClient(_) => section.note("set_client", !cx.has_tasks, NO_TASKS),
         Input::SetErrors(_) => section.note("set_errors", !cx.has_tasks, NO_TASKS),
         Input::Cancel(_) if !cx.has_tasks => section.note("cancel", true, NO_TASKS),
-        Input::Cancel(_) => section.note("cancel", !cx.has_clients, "no client waits for an answer without policies.client"),
+        Input::Cancel(_) => {
+            section.note("cancel", !cx.has_clients, "no client waits for an answer without policies.client")
+        }
         Input::AddNode(added) => node(cx, &mut section.within("add_node"), added),
         _ => {}
     }
@@ -97,9 +99,17 @@ fn tiers(cx: &Context, root: &mut Section) {
     for (index, source) in scenario.workload.iter().enumerate() {
         let section = &mut root.within(&format!("workload.{index}"));
         let has_arrivals = source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
-        section.note("service", !has_arrivals && graph.depths[index] == 0, "it has no arrivals, and no source calls it");
+        section.note(
+            "service",
+            !has_arrivals && graph.depths[index] == 0,
+            "it has no arrivals, and no source calls it",
+        );
         let Some(added) = additions.workload.get(index) else { continue };
-        section.note("holds_worker", added.holds_worker && graph.stages[index].is_empty(), "this source calls no other");
+        section.note(
+            "holds_worker",
+            added.holds_worker && graph.stages[index].is_empty(),
+            "this source calls no other",
+        );
         section.note(
             "holds_worker",
             added.holds_worker && always_shares,
@@ -120,7 +130,8 @@ fn service(section: &mut Section, service: &ServiceSpec) {
     section.note("eviction_delay", is_delayed && service.kind == ServiceKind::Daemon, "a daemon is never evicted");
     let ServiceSpec { health, startup, liveness, readiness, .. } = service;
     for (field, probe) in [("health", health), ("startup", startup), ("liveness", liveness), ("readiness", readiness)] {
-        let is_ignored = probe.as_ref().is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
+        let is_ignored =
+            probe.as_ref().is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
         section.within(field).note("start_interval", is_ignored, "there is no start_period");
     }
     let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
@@ -140,11 +151,11 @@ fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
 
 fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
     section.note("nodes", !is_default(&autoscale.nodes) && autoscale.pools.is_empty(), "autoscale.pools is empty");
-    section.each("services", &autoscale.services, |section, scaler| {
+    section.for_each("services", &autoscale.services, |section, scaler| {
         let is_ignored = scaler.tolerance != elastic::tolerance() && cx.policies.script(Role::Autoscaler).is_some();
         section.note("tolerance", is_ignored, "the script of policies.autoscaler recommends the replicas");
     });
-    section.each("pools", &autoscale.pools, |section, pool| {
+    section.for_each("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
         section.note("priority", is_ignored, "only the expander priority reads it");
         node(cx, &mut section.within("node"), &pool.node);
@@ -157,8 +168,10 @@ fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
     section.note("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
     section.note("locality_wait", !batch.locality_wait.is_zero() && !has_input, "no stage has an input");
     if cx.scenario.network.bandwidth.is_none() {
-        section.each("jobs", &batch.jobs, |section, job| {
-            section.each("stages", &job.stages, |section, stage| section.note("output", stage.output > 0.0, NO_BANDWIDTH));
+        section.for_each("jobs", &batch.jobs, |section, job| {
+            section.for_each("stages", &job.stages, |section, stage| {
+                section.note("output", stage.output > 0.0, NO_BANDWIDTH)
+            });
         });
     }
 }
@@ -181,7 +194,7 @@ impl Section<'_> {
         Section { path: format!("{}{field}.", self.path), notes: self.notes }
     }
 
-    /*>>for_each*/ fn each<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
+    fn for_each<T>(&mut self, field: &str, list: &[T], rule: impl Fn(&mut Section, &T)) {
         for (index, item) in list.iter().enumerate() {
             rule(&mut self.within(&format!("{field}.{index}")), item);
         }

@@ -23,7 +23,9 @@ fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
         ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => NO_TASKS,
         ("balance" | "place", _) if cx.backfills => "backfilling chooses the node of each task itself",
         ("balance", _) if !cx.has_balancer => "policies.place chooses the nodes",
-        ("retry", _) if policy.path == "policies.retry" && cx.scenario.workload.iter().all(|source| source.retry.is_some()) => {
+        ("retry", _)
+            if policy.path == "policies.retry" && cx.scenario.workload.iter().all(|source| source.retry.is_some()) =>
+        {
             "every source sets its own"
         }
         ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
@@ -35,7 +37,10 @@ fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
 }
 
 /// Returns the parameters of `policy` that are set but never read, each with the reason.
-pub(super) fn unread_params<'a>(cx: &'a Context, policy: &'a PolicyUse) -> impl Iterator<Item = (&'static str, String)> {
+pub(super) fn unread_params<'a>(
+    cx: &'a Context,
+    policy: &'a PolicyUse,
+) -> impl Iterator<Item = (&'static str, String)> {
     policy.changed_params().filter_map(|param| Some((param, unread_reason(cx, policy, param)?)))
 }
 
@@ -57,14 +62,16 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("phi_accrual", "pause" | "min_deviation") => ("formula", &["cassandra"]),
         _ => return None,
     };
-    let value = policy.word(controlling_param).filter(|value| disabling_values.contains(value))?;
+    let value = policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
     Some(format!("it is not read while {controlling_param} is {value}"))
 }
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks never move past the first level that has no quantum.
 fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
-    let (_, &Value::Integer(count)) = policy.params().find(|(param, _)| param.key == "num_queues")? else { return None };
-    let levels = (0..count as usize).map(|level| LevelDiscipline::of(level, policy.values));
+    let (_, &Value::Integer(count)) = policy.params().find(|(param, _)| param.key == "num_queues")? else {
+        return None;
+    };
+    let levels = (0..count as usize).map(|level| LevelDiscipline::for_level(level, policy.values));
     let last = levels.enumerate().find(|(_, discipline)| *discipline != LevelDiscipline::RoundRobin);
     match (param, last) {
         ("fcfs_levels", Some((_, LevelDiscipline::Fcfs))) | ("sjf_levels", Some((_, LevelDiscipline::Sjf))) => None,
@@ -108,17 +115,21 @@ pub(super) struct PolicyUse<'a> {
 }
 
 impl<'a> PolicyUse<'a> {
-    /*>>new*/ pub fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
+    pub fn new<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
         let params = policy.entry().params;
         let values = &policy.values().0;
         Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
     }
 
     /// Returns one entry for each policy in `stack`. A single policy is written without a list, so its path has no index.
-    /*>>from_stack*/ fn of_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
+    fn from_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
         match &stack.0[..] {
-            [policy] => vec![Self::of(path, policy)],
-            policies => policies.iter().enumerate().map(|(index, policy)| Self::of(&format!("{path}.{index}"), policy)).collect(),
+            [policy] => vec![Self::new(path, policy)],
+            policies => policies
+                .iter()
+                .enumerate()
+                .map(|(index, policy)| Self::new(&format!("{path}.{index}"), policy))
+                .collect(),
         }
     }
 
@@ -144,7 +155,7 @@ impl<'a> PolicyUse<'a> {
     }
 
     /// Returns the value of parameter `key` as text if it is a choice, `false` or a zero duration.
-    /*>>param_text*/ fn word(&self, key: &str) -> Option<&'static str> {
+    fn param_text(&self, key: &str) -> Option<&'static str> {
         let (param, value) = self.params().find(|(param, _)| param.key == key)?;
         match (param.kind, value) {
             (ParamKind::Choice { options, .. }, Value::Choice(index)) => Some(options[*index]),
@@ -161,31 +172,31 @@ pub(super) fn policy_uses<'a>(
     steps: &[(StepPath, &'a Input)],
 ) -> Vec<PolicyUse<'a>> {
     let mut uses = vec![
-        PolicyUse::of("policies.queue", &policies.queue),
-        PolicyUse::of("policies.balance", &policies.balance),
-        PolicyUse::of("policies.place", &policies.place),
-        PolicyUse::of("policies.predict", &policies.predict),
+        PolicyUse::new("policies.queue", &policies.queue),
+        PolicyUse::new("policies.balance", &policies.balance),
+        PolicyUse::new("policies.place", &policies.place),
+        PolicyUse::new("policies.predict", &policies.predict),
     ];
-    uses.extend(policies.detector.as_ref().map(|policy| PolicyUse::of("policies.detect", policy)));
-    uses.extend(policies.retry.as_ref().map(|policy| PolicyUse::of("policies.retry", policy)));
-    uses.extend(PolicyUse::of_stack("policies.guard", &policies.guard));
-    uses.extend(PolicyUse::of_stack("policies.admit", &policies.admit));
-    uses.extend(PolicyUse::of_stack("policies.heal", &policies.heal));
+    uses.extend(policies.detector.as_ref().map(|policy| PolicyUse::new("policies.detect", policy)));
+    uses.extend(policies.retry.as_ref().map(|policy| PolicyUse::new("policies.retry", policy)));
+    uses.extend(PolicyUse::from_stack("policies.guard", &policies.guard));
+    uses.extend(PolicyUse::from_stack("policies.admit", &policies.admit));
+    uses.extend(PolicyUse::from_stack("policies.heal", &policies.heal));
     for (index, source) in scenario.workload.iter().enumerate() {
-        uses.extend(source.retry.as_ref().map(|policy| PolicyUse::of(&format!("workload.{index}.retry"), policy)));
+        uses.extend(source.retry.as_ref().map(|policy| PolicyUse::new(&format!("workload.{index}.retry"), policy)));
     }
     for (step, input) in steps {
         let path = |family: &str| format!("{step}.set_{family}");
         match input {
-            Input::SetQueue(policy) => uses.push(PolicyUse::of(&path("queue"), policy)),
-            Input::SetBalance(policy) => uses.push(PolicyUse::of(&path("balance"), policy)),
-            Input::SetPlace(policy) => uses.push(PolicyUse::of(&path("place"), policy)),
-            Input::SetPredict(policy) => uses.push(PolicyUse::of(&path("predict"), policy)),
-            Input::SetDetect(policy) => uses.push(PolicyUse::of(&path("detect"), policy)),
-            Input::SetRetry(policy) => uses.push(PolicyUse::of(&path("retry"), policy)),
-            Input::SetGuard(stack) => uses.extend(PolicyUse::of_stack(&path("guard"), stack)),
-            Input::SetAdmit(stack) => uses.extend(PolicyUse::of_stack(&path("admit"), stack)),
-            Input::SetHeal(stack) => uses.extend(PolicyUse::of_stack(&path("heal"), stack)),
+            Input::SetQueue(policy) => uses.push(PolicyUse::new(&path("queue"), policy)),
+            Input::SetBalance(policy) => uses.push(PolicyUse::new(&path("balance"), policy)),
+            Input::SetPlace(policy) => uses.push(PolicyUse::new(&path("place"), policy)),
+            Input::SetPredict(policy) => uses.push(PolicyUse::new(&path("predict"), policy)),
+            Input::SetDetect(policy) => uses.push(PolicyUse::new(&path("detect"), policy)),
+            Input::SetRetry(policy) => uses.push(PolicyUse::new(&path("retry"), policy)),
+            Input::SetGuard(stack) => uses.extend(PolicyUse::from_stack(&path("guard"), stack)),
+            Input::SetAdmit(stack) => uses.extend(PolicyUse::from_stack(&path("admit"), stack)),
+            Input::SetHeal(stack) => uses.extend(PolicyUse::from_stack(&path("heal"), stack)),
             _ => {}
         }
     }

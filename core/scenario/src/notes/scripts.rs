@@ -25,8 +25,12 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::new("", reason));
         }
         // One file may serve several roles.
-        let same_source_roles = entries.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
-        let roles: Vec<_> = Role::ALL.into_iter().filter(|candidate| same_source_roles.clone().any(|other| other == *candidate)).collect();
+        let same_source_roles =
+            entries.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
+        let roles: Vec<_> = Role::ALL
+            .into_iter()
+            .filter(|candidate| same_source_roles.clone().any(|other| other == *candidate))
+            .collect();
         for (unused, intended) in unused(&roles, script) {
             let name = short(&unused.name);
             let line = unused.line;

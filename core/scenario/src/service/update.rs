@@ -50,7 +50,7 @@ impl Default for UpdateStrategy {
 impl UpdateStrategy {
     /// Returns the maximum surge and the maximum number of unavailable containers for `replicas`. If both round to 0, one container may be unavailable, since otherwise none could be replaced.
     pub fn bounds(&self, replicas: u16) -> (u16, u16) {
-        match (self.surge.of_up(replicas), self.unavailable.of_down(replicas)) {
+        match (self.surge.resolve_ceil(replicas), self.unavailable.resolve_floor(replicas)) {
             (0, 0) => (0, 1),
             bounds => bounds,
         }
@@ -61,8 +61,8 @@ impl Budget {
     /// Returns how many of `replicas` containers must still be ready after an eviction.
     pub fn must_stay(&self, replicas: u16) -> u16 {
         match (self.min_available, self.max_unavailable) {
-            (Some(portion), _) => portion.of_up(replicas),
-            (None, Some(portion)) => replicas.saturating_sub(portion.of_up(replicas)),
+            (Some(portion), _) => portion.resolve_ceil(replicas),
+            (None, Some(portion)) => replicas.saturating_sub(portion.resolve_ceil(replicas)),
             (None, None) => 0,
         }
     }
@@ -70,19 +70,29 @@ impl Budget {
 
 impl Portion {
     /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage up.
-    /*>>resolve_ceil*/ pub fn of_up(self, total: u16) -> u16 {
+    pub fn resolve_ceil(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
             Self::Percent(percent) => (u32::from(percent) * u32::from(total)).div_ceil(100) as u16,
         }
     }
 
+    /// The older name of [`Self::resolve_ceil`].
+    pub fn of_up(self, total: u16) -> u16 {
+        self.resolve_ceil(total)
+    }
+
     /// Returns the number of containers that this portion of `total` amounts to, rounding a percentage down.
-    /*>>resolve_floor*/ pub fn of_down(self, total: u16) -> u16 {
+    pub fn resolve_floor(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
             Self::Percent(percent) => (u32::from(percent) * u32::from(total) / 100) as u16,
         }
+    }
+
+    /// The older name of [`Self::resolve_floor`].
+    pub fn of_down(self, total: u16) -> u16 {
+        self.resolve_floor(total)
     }
 
     /// Returns whether this is a count of 0 or 0 %.

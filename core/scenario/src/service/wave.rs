@@ -12,7 +12,8 @@ impl Scenario {
     pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
         let index_by_name: BTreeMap<_, _> =
             self.services.iter().enumerate().map(|(index, service)| (service.name.as_str(), index)).gather();
-        let dependencies = |index: usize| self.services[index].depends_on.keys().filter_map(|name| index_by_name.get(name.as_str()));
+        let dependencies =
+            |index: usize| self.services[index].depends_on.keys().filter_map(|name| index_by_name.get(name.as_str()));
         let mut waves: Vec<Option<u16>> = vec![None; self.services.len()];
         // One wave at a time: there are at most as many waves as services.
         for wave in 0..=self.services.len() as u16 {

@@ -10,7 +10,7 @@ fn text(services: &[&str]) -> String {
 }
 
 #[track_caller]
-/*>>assert_error*/ fn wrong(services: &[&str], expected: &str) {
+fn assert_error(services: &[&str], expected: &str) {
     let text = text(services);
     match Scenario::parse(&text) {
         Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
@@ -40,7 +40,7 @@ fn service_round_trips_and_omits_defaults() {
 
 #[test]
 fn a_cycle_of_dependencies_is_named() {
-    wrong(
+    assert_error(
         &[
             "name: web, depends_on: {api: started}",
             "name: api, depends_on: {db: started}",
@@ -48,7 +48,7 @@ fn a_cycle_of_dependencies_is_named() {
         ],
         "line 6, column 27, services.1.depends_on: services wait for each other: api → db → api",
     );
-    wrong(
+    assert_error(
         &["name: a, depends_on: {a: started}"],
         "line 5, column 25, services.0.depends_on: services wait for each other: a → a",
     );
@@ -56,19 +56,19 @@ fn a_cycle_of_dependencies_is_named() {
 
 #[test]
 fn dependencies_must_exist_and_be_satisfiable() {
-    wrong(
+    assert_error(
         &["name: web, depends_on: {databse: started}", "name: database"],
         "line 5, column 37, services.0.depends_on.databse: there is no service \"databse\": they are web, database (did you mean \"database\"?)",
     );
-    wrong(
+    assert_error(
         &["name: web, depends_on: {db: healthy}", "name: db"],
         "line 5, column 32, services.0.depends_on.db: db has no health check, so it never becomes healthy",
     );
-    wrong(
+    assert_error(
         &["name: web, depends_on: {db: completed}", "name: db"],
         "line 5, column 32, services.0.depends_on.db: db never completes: it is a service, not a job",
     );
-    wrong(
+    assert_error(
         &["name: web, depends_on: {db: running}", "name: db"],
         "line 5, column 32, services.0.depends_on.db: there is no kind \"running\": expected one of started, healthy, completed",
     );
@@ -87,61 +87,64 @@ fn waves_follow_the_longest_dependency_chain() {
 
 #[test]
 fn invalid_service_fields_are_reported_with_their_position() {
-    wrong(&["name: a", "name: a"], "line 6, column 10, services.1.name: two services are called \"a\"");
-    wrong(
+    assert_error(&["name: a", "name: a"], "line 6, column 10, services.1.name: two services are called \"a\"");
+    assert_error(
         &["name: a, replicas: 4000", "name: b, replicas: 1001"],
         "line 6, column 23, services.1.replicas: more than 5000 containers in all",
     );
-    wrong(
+    assert_error(
         &["name: a, requests: {cpu: -1}"],
         "line 5, column 29, services.0.requests.cpu: -1 is out of range: expected 0 to 4000000",
     );
-    wrong(
+    assert_error(
         &["name: a, requests: {cpu: 2}, limits: {cpu: 1}"],
         "line 5, column 29, services.0.requests.cpu: 2 is more than its limit of 1",
     );
-    wrong(
+    assert_error(
         &["name: a, update: {surge: 0, unavailable: 0%}"],
         "line 5, column 21, services.0.update: surge and unavailable are both 0: then no container could ever be replaced",
     );
-    wrong(
+    assert_error(
         &["name: a, update: {surge: 120%}"],
         "line 5, column 29, services.0.update.surge: \"120%\" is not a percentage: expected 0% to 100%, or a number",
     );
-    wrong(&["name: a, budget: {}"], "line 5, column 21, services.0.budget: expected min_available or max_unavailable");
-    wrong(
+    assert_error(
+        &["name: a, budget: {}"],
+        "line 5, column 21, services.0.budget: expected min_available or max_unavailable",
+    );
+    assert_error(
         &["name: a, kind: job"],
         "line 5, column 3, services.0: \"work\" is missing: how much work is each container of the job?",
     );
-    wrong(
+    assert_error(
         &["name: a, work: 3s"],
         "line 5, column 19, services.0.work: work belongs to a job, and this is a service: say kind: job",
     );
-    wrong(
+    assert_error(
         &["name: a, health: {interval: 0s}"],
         "line 5, column 32, services.0.health.interval: 0s is out of range: expected a length of time above 0",
     );
-    wrong(
+    assert_error(
         &["name: a, restart: {backoff: 20s, max: 10s}"],
         "line 5, column 42, services.0.restart.max: 10s is less than the backoff of 20s",
     );
-    wrong(
+    assert_error(
         &["name: a, image: [x]"],
         "line 5, column 20, services.0.image: a list where the name of an image, or its name and size was expected",
     );
-    wrong(
+    assert_error(
         &["name: a, image: {name: x, syze: 1}"],
         "line 5, column 30, services.0.image: there is no field \"syze\": expected one of name, size (did you mean \"size\"?)",
     );
-    wrong(
+    assert_error(
         &["name: a, tolerations: [{value: x}]"],
         "line 5, column 27, services.0.tolerations.0.key: a toleration without a key tolerates everything: say operator: exists",
     );
-    wrong(
+    assert_error(
         &["name: a, affinity: {node: {required: [[{key: zone}]]}}"],
         "line 5, column 43, services.0.affinity.node.required.0.0.values: expected at least one value",
     );
-    wrong(
+    assert_error(
         &["name: a, affinity: {anti: {preferred: [{weight: 0, labels: []}]}}"],
         "line 5, column 52, services.0.affinity.anti.preferred.0.weight: 0 is out of range: expected 1 to 100",
     );

@@ -36,7 +36,7 @@ fn each_of_2000_batch_jobs_may_be_a_class() {
         let jobs: Vec<_> = (0..2_000)
             .map(|index| format!("{{name: j#, stages: [{stages}]}}").replace('#', &index.to_string()))
             .collect();
-        parse(&format!("batch: {{jobs: [{}]}}", jobs.join(", ")))
+        parse(&format!("policies: {{binding: late}}, batch: {{jobs: [{}]}}", jobs.join(", ")))
     };
     assert_eq!(with_stages("{tasks: 1, service: 1s}").unwrap().scenario.classes().len(), 2_000);
     let error = with_stages("{name: map#, tasks: 1, service: 1s}, {name: reduce#, tasks: 1, service: 1s}").unwrap_err();

@@ -84,9 +84,12 @@ optional_slots! {
 }
 
 /// Returns the entries before and after `index` in the policy table of family `F`.
-/*>>neighbours*/ pub fn beside<F: Family>(index: usize) -> impl Iterator<Item = &'static Entry<F::Object>> {
+pub fn neighbours<F: Family>(index: usize) -> impl Iterator<Item = &'static Entry<F::Object>> {
     [index.checked_sub(1), Some(index + 1)].into_iter().flatten().filter_map(|index| F::TABLE.get(index))
 }
+
+/// The older name of [`neighbours`].
+pub use self::neighbours as beside;
 
 /// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated expectations. Returns `None` if the overrides are rejected or the scenario does not run.
 pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
@@ -114,19 +117,20 @@ fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
 
 /// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations under each of `alternatives`.
 pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
-    matching::<F>(name, key).is_some_and(|(candidate, _)| failing_count::<F>(&candidate, alternatives) == alternatives.len())
+    matching::<F>(name, key)
+        .is_some_and(|(candidate, _)| failing_count::<F>(&candidate, alternatives) == alternatives.len())
 }
 
 /// Counts the scenario's non-default features, as a measure of its complexity. A family's default is the first policy in its table, which is the simplest.
 fn non_default_count(scenario: &Scenario) -> usize {
-    /*>>non_default*/ fn is<F: Slot>(scenario: &Scenario) -> usize {
+    fn non_default<F: Slot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
     }
-    is::<Queue>(scenario)
-        + is::<Balance>(scenario)
-        + is::<Place>(scenario)
-        + is::<Predict>(scenario)
-        + is::<Consensus>(scenario)
+    non_default::<Queue>(scenario)
+        + non_default::<Balance>(scenario)
+        + non_default::<Place>(scenario)
+        + non_default::<Predict>(scenario)
+        + non_default::<Consensus>(scenario)
         + usize::from(scenario.has_clients() || scenario.is_supervised())
         + scenario.policies.guard.0.len()
         + scenario.policies.admit.0.len()
@@ -135,25 +139,35 @@ fn non_default_count(scenario: &Scenario) -> usize {
 }
 
 /// Returns the scenario among `names` that best demonstrates the policy at `index` in its family's table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers the fewest non-default features, then the most failing adjacent policies, then the shortest source.
-/*>>best_example*/ pub fn shown<F: Slot>(index: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
+pub fn best_example<F: Slot>(index: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
     let key = F::TABLE.get(index)?.key;
-    let alternatives: Vec<_> = beside::<F>(index).map(|entry| entry.key).collect();
+    let alternatives: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
     let candidates = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
-    let mut candidates: Vec<_> = candidates.map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name)).collect();
+    let mut candidates: Vec<_> = candidates
+        .map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name))
+        .collect();
     candidates.order_by_key(|candidate| candidate.0);
     // Run the simplest scenarios first, and the others only if none of those demonstrates the policy.
     candidates.chunk_by(|a, b| a.0 == b.0).find_map(|group| {
-        let ranks =
-            group.iter().map(|(_, candidate, length, name)| (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name));
+        let ranks = group.iter().map(|(_, candidate, length, name)| {
+            (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name)
+        });
         ranks.filter(|rank| rank.0 < alternatives.len()).min().map(|rank| rank.2)
     })
 }
+
+/// The older name of [`best_example`].
+pub use self::best_example as shown;
 
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`. Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test those features and not the policies.
 fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) = SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
-    Some((scenario(name).filter(|candidate| F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none())?, text.len()))
+    Some((
+        scenario(name)
+            .filter(|candidate| F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none())?,
+        text.len(),
+    ))
 }
 
 #[cfg(test)]
@@ -168,8 +182,8 @@ mod tests {
         assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
         assert!(!shows::<Balance>("nowhere", "random", &[]));
         // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more complex.
-        assert_eq!(shown::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]), Some("convoy-sjf"));
-        assert_eq!(shown::<Queue>(usize::MAX, ["convoy-sjf"]), None);
+        assert_eq!(best_example::<Queue>(1, ["convoy-fcfs", "exaggeration", "convoy-sjf"]), Some("convoy-sjf"));
+        assert_eq!(best_example::<Queue>(usize::MAX, ["convoy-sjf"]), None);
     }
 
     #[test]

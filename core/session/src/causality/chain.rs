@@ -87,12 +87,12 @@ pub struct Chain {
 
 /// Returns the causal chain of event `seq` on the current branch, or `None` if the event is no longer retained.
 pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
-    CausalHistory::of(session).chain(seq)
+    CausalHistory::from_session(session).chain(seq)
 }
 
 /// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns `None` if the event came from outside the simulated system.
 pub fn cause(session: &Session, seq: Seq) -> Option<(EdgeKind, Seq)> {
-    let history = CausalHistory::of(session);
+    let history = CausalHistory::from_session(session);
     let (edge, cause, _) = history.step(history.trace.get(seq)?).ok()?;
     Some((edge, cause))
 }
@@ -112,7 +112,7 @@ enum Entity {
 }
 
 impl<'a> CausalHistory<'a> {
-    /*>>from_session*/ fn of(session: &'a Session) -> Self {
+    fn from_session(session: &'a Session) -> Self {
         Self { trace: session.trace(), script: &session.scenario().script, user_inputs: session.inputs() }
     }
 
@@ -151,7 +151,8 @@ impl<'a> CausalHistory<'a> {
         if !may_be_input(event) {
             return None;
         }
-        let is_caused_by = |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
+        let is_caused_by =
+            |steps: &[Step]| steps.iter().any(|step| step.at == event.at && can_cause(&step.input, &event.kind));
         if is_caused_by(self.user_inputs) {
             Some(Origin::Hand)
         } else if is_caused_by(self.script) {

@@ -121,7 +121,7 @@ mod tests {
         trace
     }
 
-    /*>>as_pairs*/ fn named(sites: &BTreeMap<Site, Seq>) -> Vec<(u16, u64)> {
+    fn as_pairs(sites: &BTreeMap<Site, Seq>) -> Vec<(u16, u64)> {
         let to_pair = |(site, seq): (&Site, &Seq)| match site {
             Site::Worker(node) => (node.0, seq.0),
             _ => (u16::MAX, seq.0),
@@ -134,8 +134,8 @@ mod tests {
         let steps = [(0, "."), (0, ">1"), (2, "."), (1, "<1"), (1, ">2"), (0, "."), (2, "<4"), (1, "."), (0, ".")];
         let trace = trace(&steps);
         let cone = cone(&trace, Seq(4), Seq(0)..Seq(9)).unwrap();
-        assert_eq!(named(&cone.past), [(0, 1), (1, 4)]);
-        assert_eq!(named(&cone.future), [(1, 4), (2, 6)]);
+        assert_eq!(as_pairs(&cone.past), [(0, 1), (1, 4)]);
+        assert_eq!(as_pairs(&cone.future), [(1, 4), (2, 6)]);
         let event = |seq| trace.get(Seq(seq)).unwrap();
         assert_eq!([0, 1, 2, 3, 5].map(|seq| cone.has_past(event(seq))), [true, true, false, true, false]);
         assert_eq!([2, 5, 6, 7, 8].map(|seq| cone.has_future(event(seq), &trace)), [false, false, true, true, false]);
@@ -145,18 +145,18 @@ mod tests {
     fn a_lost_message_leads_to_nothing() {
         let trace = trace(&[(0, ">1"), (1, "x0"), (1, "."), (1, ">0"), (0, "<3")]);
         let send_cone = cone(&trace, Seq(0), Seq(0)..Seq(5)).unwrap();
-        assert_eq!(named(&send_cone.future), [(0, 0)]);
+        assert_eq!(as_pairs(&send_cone.future), [(0, 0)]);
         assert!(send_cone.has_future(trace.get(Seq(1)).unwrap(), &trace));
         let loss_cone = cone(&trace, Seq(1), Seq(0)..Seq(5)).unwrap();
-        assert_eq!(named(&loss_cone.past), vec![(0, 0)]);
-        assert_eq!(named(&loss_cone.future), vec![]);
-        assert_eq!(named(&cone(&trace, Seq(4), Seq(0)..Seq(5)).unwrap().past), [(0, 4), (1, 3)]);
+        assert_eq!(as_pairs(&loss_cone.past), vec![(0, 0)]);
+        assert_eq!(as_pairs(&loss_cone.future), vec![]);
+        assert_eq!(as_pairs(&cone(&trace, Seq(4), Seq(0)..Seq(5)).unwrap().past), [(0, 4), (1, 3)]);
     }
 
     #[test]
     fn a_cone_stays_within_its_window() {
         let trace = trace(&[(0, ">1"), (0, "."), (1, "<0"), (1, ".")]);
-        assert_eq!(named(&cone(&trace, Seq(2), Seq(1)..Seq(3)).unwrap().past), [(1, 2)]);
+        assert_eq!(as_pairs(&cone(&trace, Seq(2), Seq(1)..Seq(3)).unwrap().past), [(1, 2)]);
         assert_eq!(cone(&trace, Seq(3), Seq(1)..Seq(3)), None);
         assert_eq!(cone(&trace, Seq(9), Seq(0)..Seq(99)), None);
     }

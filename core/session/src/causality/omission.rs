@@ -52,12 +52,14 @@ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
     let timer_reset = events_before(trace, event.seq)
         .find(|earlier| earlier.site == event.site && sets_timer(&earlier.kind) && !keeps_timer(trace, earlier))?;
     let is_leader_message = |event: &&Event| is_from_leader(&event.kind);
-    let last_received =
-        Some(timer_reset).filter(is_leader_message).or_else(|| timer_reset.cause.and_then(|cause| trace.get(cause)).filter(is_leader_message));
+    let last_received = Some(timer_reset)
+        .filter(is_leader_message)
+        .or_else(|| timer_reset.cause.and_then(|cause| trace.get(cause)).filter(is_leader_message));
     if let Some(leader) = last_received.and_then(|last_received| trace.get(send_seq(&last_received.kind)?)) {
         return explain_silence(trace, event, leader.site, last_received);
     }
-    let was_candidate = matches!(timer_reset.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
+    let was_candidate =
+        matches!(timer_reset.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
     Some((if was_candidate { EdgeKind::Undecided } else { EdgeKind::Timer }, timer_reset.seq, None))
 }
 

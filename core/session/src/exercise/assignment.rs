@@ -48,10 +48,10 @@ impl Assignment {
             let file = ExerciseFile::parse(text).ok()?;
             let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
             let coding = Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
-            return Some(Self { coding, ..Self::of(exercise, file) });
+            return Some(Self { coding, ..Self::from_parts(exercise, file) });
         }
         let (_, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
-        Some(Self::of(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
+        Some(Self::from_parts(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
     }
 
     /// Wraps any released version of a built-in exercise, with the texts of the current version and no student.
@@ -61,10 +61,10 @@ impl Assignment {
             exercise.scenario.seed = released.scenario.seed;
             file.student_seeds = student_seeds;
         }
-        Some(Self::of(exercise, file))
+        Some(Self::from_parts(exercise, file))
     }
 
-    /*>>from_parts*/ fn of(exercise: Exercise, file: ExerciseFile) -> Self {
+    fn from_parts(exercise: Exercise, file: ExerciseFile) -> Self {
         let name = code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
@@ -92,7 +92,7 @@ impl Assignment {
             let key = hint::short(trimmed);
             return Self::builtin(trimmed).ok_or_else(|| format!("there is no exercise {key:?}"));
         }
-        match Self::packed_in(trimmed) {
+        match Self::link_payload(trimmed) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
                 Self::new(ExerciseFile::parse(&json.ok_or("the link of the exercise was cut or changed")?)?)
@@ -104,11 +104,11 @@ impl Assignment {
     /// Returns whether [`Self::parse`] treats `text` as a key, whether or not that key exists.
     #[doc(hidden)]
     pub fn is_key(text: &str) -> bool {
-        !text.contains(':') && Self::packed_in(text.trim()).is_none()
+        !text.contains(':') && Self::link_payload(text.trim()).is_none()
     }
 
     /// Returns the encoded exercise file in a link, or in a URL that contains a link.
-    /*>>link_payload*/ fn packed_in(text: &str) -> Option<&str> {
+    fn link_payload(text: &str) -> Option<&str> {
         let value = text.rsplit("exercise=").next()?.split(['&', '#']).next()?;
         value.strip_prefix(LINK_PREFIX).filter(|_| !text.contains('\n'))
     }
@@ -124,10 +124,10 @@ impl Assignment {
     /// # Errors
     /// Returns an error if `file` is invalid or exceeds a limit.
     pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
-        without_fractions(&mut file.scenario);
+        normalize_integers(&mut file.scenario);
         let goal_count = file.goals().count();
-let choice_count = file.choices.len();
-let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.inputs_max];
+        let choice_count = file.choices.len();
+        let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.inputs_max];
         if counts.iter().any(|count| *count > PARTS_MAX) {
             return Err(format!(
                 "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and inputs"
@@ -164,9 +164,10 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
             [&file.reach, &file.never, &file.end].map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, conditions]);
         if let Some(coding) = &coding {
-            let tests = file.tests.iter().map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
+            let tests =
+                file.tests.iter().map(|test| serde_json::json!([test.metric, test.min, test.max, test.reference]));
             rules = serde_json::json!([rules, file.write, coding.seeds().len(), tests.collect::<Value>()]);
-            without_fractions(&mut rules);
+            normalize_integers(&mut rules);
         }
         let guards: Vec<_> = file.tests.iter().map(|test| test.guard).collect();
         if !file.variants.is_empty() || !file.student_seeds.is_empty() || guards.contains(&true) {
@@ -174,7 +175,8 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
         }
         rules.sort_all_objects();
         let name = format!("{CUSTOM_KEY}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment = Self { name, choices, coding, additions: config.additions, ..Self::of(exercise, file) };
+        let assignment =
+            Self { name, choices, coding, additions: config.additions, ..Self::from_parts(exercise, file) };
         if is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             Ok(assignment)
         } else {
@@ -188,8 +190,13 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
     }
 
     /// Returns whether the exercise was written by a teacher rather than built in.
-    /*>>is_custom*/ pub fn is_own(&self) -> bool {
+    pub fn is_custom(&self) -> bool {
         self.exercise.key == CUSTOM_KEY
+    }
+
+    /// The older name of [`Self::is_custom`].
+    pub fn is_own(&self) -> bool {
+        self.is_custom()
     }
 
     /// Returns the full run configuration: the scenario and the keys added after 0.1.0.
@@ -228,7 +235,7 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
 
     /// Returns the value of the `exercise=` URL parameter that opens this exercise.
     pub fn link(&self) -> String {
-        if self.is_own() {
+        if self.is_custom() {
             LINK_PREFIX.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys"))
         } else {
             self.exercise.key.to_owned()
@@ -287,8 +294,9 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
     /// Returns an error if the code does not prove a solution. The error is [`Refused::Unknown`] if the code is for another exercise, or if this is a prediction or a code exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
-        let earlier_version =
-            |name: &str| code::find_exercise(name).filter(|(exercise, _)| !self.is_own() && exercise.key == self.exercise.key);
+        let earlier_version = |name: &str| {
+            code::find_exercise(name).filter(|(exercise, _)| !self.is_custom() && exercise.key == self.exercise.key)
+        };
         code::verify_among(text, &self.additions, |name| {
             if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
         })
@@ -296,12 +304,13 @@ let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.i
 }
 
 /// Rewrites `1.0` as `1`, recursively. YAML and JSON spell whole numbers differently, but an exercise's file and link must hash to the same name.
-/*>>normalize_integers*/ fn without_fractions(value: &mut Value) {
+fn normalize_integers(value: &mut Value) {
     match value {
-        Value::Array(items) => items.iter_mut().for_each(without_fractions),
-        Value::Object(fields) => fields.values_mut().for_each(without_fractions),
+        Value::Array(items) => items.iter_mut().for_each(normalize_integers),
+        Value::Object(fields) => fields.values_mut().for_each(normalize_integers),
         _ => {
-            if let Some(integer) = value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64) {
+            if let Some(integer) = value.as_f64().filter(|number| value.is_f64() && *number == (*number as i64) as f64)
+            {
                 *value = (integer as i64).into();
             }
         }

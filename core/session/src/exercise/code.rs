@@ -95,7 +95,9 @@ pub fn is_code(text: &str) -> bool {
 pub fn is_intact(code: &str) -> bool {
     let content = code.trim().splitn(3, '.').nth(2).filter(|content| content.len() <= CODE_LIMIT);
     let bytes = content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
-    name_in(code).zip(bytes.split_last_chunk::<4>()).is_some_and(|(name, (body, stored_checksum))| *stored_checksum == checksum(name, body))
+    name_in(code)
+        .zip(bytes.split_last_chunk::<4>())
+        .is_some_and(|(name, (body, stored_checksum))| *stored_checksum == checksum(name, body))
 }
 
 /// Returns the completion code for `inputs` that solve `exercise`.
@@ -149,7 +151,8 @@ pub(super) fn make_code(
 
 /// Returns the exercise version that `name` refers to in a code, with its student seeds.
 pub(super) fn find_exercise(name: &str) -> Option<(Exercise, Vec<u64>)> {
-    let parse_version = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?));
+    let parse_version =
+        |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?));
     let (key, version) = name.rsplit_once('-').and_then(parse_version).unwrap_or_else(|| (name.to_owned(), 1));
     released::find_version(&key, version)
 }
@@ -200,8 +203,9 @@ fn solved_nearby(exercise: &Exercise, additions: &Additions, inputs: &[Step]) ->
         let shift = |step: &Step| Step { at: Time(step.at.0.saturating_mul(time_percent) / 100), ..step.clone() };
         let inputs: Vec<Step> = inputs.iter().map(shift).collect();
         let grade_if_solved = |inputs: &[Step]| {
-            let grade =
-                exercise.grade_in(additions, inputs, |config| World::from_config_by_chance(config, seed_offset)).ok()?;
+            let grade = exercise
+                .grade_in(additions, inputs, |config| World::from_config_with_seed_offset(config, seed_offset))
+                .ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
         grade_if_solved(&inputs).filter(|_| grade_if_solved(&[]).is_none())
@@ -251,7 +255,7 @@ mod tests {
     const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
 
     /// Calls `action` with perturbed seeds, to imitate a version of the program in which every run differs.
-    /*>>with_perturbed_seeds*/ fn in_another_program<T>(action: impl FnOnce() -> T) -> T {
+    fn with_perturbed_seeds<T>(action: impl FnOnce() -> T) -> T {
         SEED_PERTURBATION.set(4_711);
         let result = action();
         SEED_PERTURBATION.set(0);
@@ -271,7 +275,7 @@ mod tests {
         // The first eight codes are each for a different exercise.
         for code in RELEASED.lines().take(8) {
             let before = verify(code).unwrap_or_else(|refused| panic!("{code}: {refused}"));
-            let after = in_another_program(|| verify(code)).unwrap_or_else(|refused| panic!("{code}: {refused}"));
+            let after = with_perturbed_seeds(|| verify(code)).unwrap_or_else(|refused| panic!("{code}: {refused}"));
             assert_eq!(before.inputs, after.inputs);
             let run_differs = before.grade.fingerprint != after.grade.fingerprint;
             assert_eq!(run_differs, after.replayed != Replayed::Same, "{code}: {:?}", after.replayed);
@@ -283,11 +287,11 @@ mod tests {
         let scenario = crate::builtin::scenario("leader-crash").unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(9_000_000));
-        let link = Link::of(&session).encode();
+        let link = Link::from_session(&session).encode();
         let (reopened, divergence) = decode(&link).unwrap().open().unwrap();
         assert_eq!(reopened.fingerprint(), session.fingerprint());
         assert_eq!(divergence, None);
-        let (perturbed, divergence) = in_another_program(|| decode(&link).unwrap().open()).unwrap();
+        let (perturbed, divergence) = with_perturbed_seeds(|| decode(&link).unwrap().open()).unwrap();
         let divergence = divergence.expect("it says that it is another run");
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");

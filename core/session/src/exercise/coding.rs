@@ -40,8 +40,8 @@ table! {
 #[derive(Clone, Debug)]
 pub struct Coding {
     role: Role,
-    /*>>starter_script*/ start: String,
-    /*>>seed_count*/ seeds: u32,
+    starter_script: String,
+    seed_count: u32,
     pub(super) tests: Vec<Test>,
     /// Invariant: not empty; the first is the exercise's scenario.
     variants: Vec<Variant>,
@@ -88,7 +88,7 @@ impl Coding {
         if variants.len() > seeds as usize {
             return Err("a code exercise has more seeds than variants, so that each is run".to_owned());
         }
-        Ok(Self { role, start: file.start.clone(), seeds, tests: file.tests.clone(), variants })
+        Ok(Self { role, starter_script: file.start.clone(), seed_count: seeds, tests: file.tests.clone(), variants })
     }
 
     pub(super) fn variant(&self, seed: u64) -> &Variant {
@@ -103,7 +103,7 @@ impl Coding {
 
     /// Returns the starter script that a student begins with.
     pub fn start(&self) -> Script {
-        Script::new(&self.start)
+        Script::new(&self.starter_script)
     }
 
     /// Returns the seeds that a student sees: consecutive numbers starting at the scenario's seed.
@@ -113,7 +113,7 @@ impl Coding {
 
     /// Returns the exercise's number of consecutive seeds, starting at `first`.
     pub fn seeds_from(&self, first: u64) -> Vec<u64> {
-        (0..self.seeds).map(|offset| first.wrapping_add(offset.into())).collect()
+        (0..self.seed_count).map(|offset| first.wrapping_add(offset.into())).collect()
     }
 
     /// Returns the scenario that runs `script` with `seed`.

@@ -114,8 +114,13 @@ pub struct Test {
 
 impl Test {
     /// Returns the test's description for the tag `language`, or the metric's name if there is no description.
-    /*>>description*/ pub fn said(&self, language: &str) -> &str {
+    pub fn description(&self, language: &str) -> &str {
         self.say.translate_or(language, &self.metric)
+    }
+
+    /// The older name of [`Self::description`].
+    pub fn said(&self, language: &str) -> &str {
+        self.description(language)
     }
 }
 
@@ -129,13 +134,18 @@ pub struct Words {
 
 impl Words {
     fn translate_or<'a>(&'a self, language: &str, fallback: &'a str) -> &'a str {
-        Some(self.say(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
+        Some(self.translate(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
     }
 
     /// Returns the text for the tag `language`, falling back to the other language if it is missing.
-    /*>>translate*/ pub fn say(&self, language: &str) -> &str {
+    pub fn translate(&self, language: &str) -> &str {
         let is_chinese = self.english.is_empty() || language.starts_with("zh") && !self.chinese.is_empty();
         if is_chinese { &self.chinese } else { &self.english }
+    }
+
+    /// The older name of [`Self::translate`].
+    pub fn say(&self, language: &str) -> &str {
+        self.translate(language)
     }
 }
 
@@ -153,7 +163,9 @@ impl TryFrom<Value> for Words {
         match &value {
             Value::String(text) => Ok(text.as_str().into()),
             Value::Object(translations)
-                if translations.iter().all(|(language, text)| ["en", "zh"].contains(&&**language) && text.is_string()) =>
+                if translations
+                    .iter()
+                    .all(|(language, text)| ["en", "zh"].contains(&&**language) && text.is_string()) =>
             {
                 Ok(Self { english: text("en"), chinese: text("zh") })
             }
@@ -187,8 +199,13 @@ impl Goal {
     }
 
     /// Returns the goal's description for the tag `language`, or the predicate's text if there is no description.
-    /*>>description*/ pub fn said(&self, language: &str) -> &str {
+    pub fn description(&self, language: &str) -> &str {
         self.say.translate_or(language, &self.when)
+    }
+
+    /// The older name of [`Self::description`].
+    pub fn said(&self, language: &str) -> &str {
+        self.description(language)
     }
 }
 
@@ -196,7 +213,8 @@ impl TryFrom<Value> for Goal {
     type Error = &'static str;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
-        let has_valid_keys = value.as_object().is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
+        let has_valid_keys =
+            value.as_object().is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
         let when = value.as_str().or(value["when"].as_str()).filter(|_| has_valid_keys);
         let when = when.ok_or("expected a sentence, or one under when with its words under say")?.to_owned();
         Ok(Self { when, say: value.get("say").cloned().map_or(Ok(Words::default()), Words::try_from)? })
@@ -253,7 +271,8 @@ impl ExerciseFile {
 /// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
 pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
     let parse_goal = |Goal { when: text, .. }: &Goal| {
-        let predicate = Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+        let predicate =
+            Predicate::parse(text).and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
         predicate.map_err(|error| format!("{text:?}: {error}"))
     };
     goals.iter().map(parse_goal).collect()

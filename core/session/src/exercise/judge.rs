@@ -14,7 +14,7 @@ use switchyard_world::world::World;
 /// The maximum number of steps in one run. The operations of a script count as steps.
 const STEPS_MAX: u64 = 1_000_000;
 /// The minimum number of tasks that a script must complete, in percent of those that the scenario's own policy completes.
-/*>>COMPLETED_PERCENT_MIN*/ const DONE_MIN: f64 = 90.0;
+const COMPLETED_PERCENT_MIN: f64 = 90.0;
 
 /// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +59,7 @@ pub struct Judge {
 struct Trial {
     seed: u64,
     /// The number of tasks that the scenario's own policy completes.
-    /*>>baseline_completed*/ done: f64,
+    baseline_completed: f64,
     /// The bounds of each test, or `None` if the test's reference run lacks the metric.
     bounds: Vec<Option<Bounds>>,
 }
@@ -162,7 +162,11 @@ impl Trial {
             let scale = reference.as_ref().map_or(Some(1.0), |config| measured(config)?.values[test_index])?;
             Some(Bounds { min: test.min.map(|min| min * scale), max: test.max.map(|max| max * scale) })
         });
-        Self { seed, done: measured(&variant.baseline).map_or(0.0, |baseline| baseline.done), bounds: bounds.collect() }
+        Self {
+            seed,
+            baseline_completed: measured(&variant.baseline).map_or(0.0, |baseline| baseline.done),
+            bounds: bounds.collect(),
+        }
     }
 
     /// Runs the script for at most `steps` steps. Returns the metric of each test once the run has ended.
@@ -178,7 +182,7 @@ impl Trial {
             judging.run = Some(run);
             return Ok(None);
         };
-        let needed = libm::ceil(self.done * DONE_MIN / 100.0);
+        let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
         if done < needed {
             return Err(Fault::new(0, format!("only {done} tasks were completed: expected at least {needed}")));
         }
@@ -214,7 +218,7 @@ fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurem
     }
     let view = world.view();
     // In a scenario with clients, each task is one attempt at a request, so count answered requests instead.
-    let done = expect::figure(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
+    let done = expect::metric_value(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let value = |metric: &str| match metric {
         turn_waits::METRIC => Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?)),
         _ => expect::measured(&view, world, metric),

@@ -48,7 +48,8 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
     let &(key, solutions) =
         SOLUTIONS.iter().find(|(key, _)| *key == name).ok_or_else(|| Refused::Unknown(short(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
-    let checked = bytes.split_last_chunk::<4>().filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
+    let checked =
+        bytes.split_last_chunk::<4>().filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
     if solutions.contains(&checked.ok_or(Refused::Changed)?.0) {
         Ok(key)
     } else {

@@ -66,7 +66,9 @@ pub(super) fn current() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
 
 /// Returns `version` of the exercise `key`, with its student seeds. Also finds a current version that is not yet released.
 pub(super) fn find_version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
-    if let Some((key, _, text, scenarios)) = RELEASED.iter().find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version)) {
+    if let Some((key, _, text, scenarios)) =
+        RELEASED.iter().find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version))
+    {
         return Some(read(key, text, scenarios));
     }
     let (key, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;

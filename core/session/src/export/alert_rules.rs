@@ -13,7 +13,7 @@ const EVALUATIONS_PER_WINDOW: u64 = 60;
 /// The ratio of a burn-rate alert's long window to its short window.
 const BURN_WINDOW_RATIO: u64 = 12;
 
-/*>>HEADER*/ const HEAD: &str = "\
+const HEADER: &str = "\
 # A rate needs 2 samples. Where its window has fewer, the latest 2 of 5 minutes stand in, so scrape at least every 2 minutes.
 # An alert keeps to the time of its simulated alarm only as closely as the scrape interval allows.
 ";
@@ -29,7 +29,7 @@ pub fn text(alarms: &[AlarmRule]) -> String {
         )
     };
     let groups: String = (1..).zip(alarms).map(group).collect();
-    if groups.is_empty() { "groups: []\n".to_owned() } else { format!("{HEAD}groups:\n{groups}") }
+    if groups.is_empty() { "groups: []\n".to_owned() } else { format!("{HEADER}groups:\n{groups}") }
 }
 
 fn expression(alarm: &AlarmRule) -> String {
@@ -50,7 +50,11 @@ fn expression(alarm: &AlarmRule) -> String {
         AlarmMetric::Latency => format!("{} / {answered}", rate("request_duration_seconds_sum")),
         AlarmMetric::BurnRate => {
             let burn = |window| format!("{} / (1 - {})", error_ratio(window), alarm.objective.unwrap_or(0.0));
-            format!("{} {comparison} {conjunction} {}", burn(alarm.over), burn(Duration(alarm.over.0 / BURN_WINDOW_RATIO)))
+            format!(
+                "{} {comparison} {conjunction} {}",
+                burn(alarm.over),
+                burn(Duration(alarm.over.0 / BURN_WINDOW_RATIO))
+            )
         }
     };
     format!("{value} {comparison}")

@@ -12,7 +12,8 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
     let Some(batch) = view.metrics.batch.as_deref() else { return Ok(()) };
     writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
     for job in batch.jobs.iter().take(JOBS_MAX) {
-        let [done, tasks] = job.stages.iter().fold([0; 2], |[done, tasks], stage| [done + stage.done, tasks + stage.tasks]);
+        let [done, tasks] =
+            job.stages.iter().fold([0; 2], |[done, tasks], stage| [done + stage.done, tasks + stage.tasks]);
         let outcome = match (job.status, job.turnaround) {
             (BatchStatus::Failed, _) => "failed".to_owned(),
             (_, Some(turnaround)) => format_seconds(turnaround),

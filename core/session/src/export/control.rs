@@ -123,5 +123,9 @@ pub fn drifts_too_far(scenario: &Scenario) -> bool {
     let names = scenario.names();
     let random_faults = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
     let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
-    scenario.script.iter().chain(&random_faults).any(|step| matches!(step.input, Input::Drift { rate, .. } if exceeds_allowance(rate)))
+    scenario
+        .script
+        .iter()
+        .chain(&random_faults)
+        .any(|step| matches!(step.input, Input::Drift { rate, .. } if exceeds_allowance(rate)))
 }

@@ -26,7 +26,7 @@ pub struct Funnels {
 
 impl Sink for Funnels {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        if of(&event.kind).is_some() {
+        if decision_target(&event.kind).is_some() {
             self.unwritten.push(event);
         }
     }
@@ -38,7 +38,7 @@ enum DecisionTarget {
     Task,
 }
 
-/*>>decision_target*/ fn of(kind: &EventKind) -> Option<DecisionTarget> {
+fn decision_target(kind: &EventKind) -> Option<DecisionTarget> {
     match kind {
         EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => Some(DecisionTarget::Container),
         EventKind::TaskAssigned { .. } => Some(DecisionTarget::Task),
@@ -51,7 +51,7 @@ impl Funnels {
     ///
     /// # Errors
     /// Returns an error if writing to `out` fails.
-    /*>>write_pending*/ pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
+    pub fn write_pending(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
         let first = world.funnels().next();
         for event in std::mem::take(&mut self.unwritten) {
             match world.funnel(event.seq) {
@@ -66,6 +66,11 @@ impl Funnels {
             }
         }
         Ok(())
+    }
+
+    /// The older name of [`Self::write_pending`].
+    pub fn tell(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
+        self.write_pending(world, out)
     }
 
     /// Writes a closing note if there were no funnels, or if some were discarded before they could be written.
@@ -97,7 +102,7 @@ fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut imp
         (None, None) => write!(out, " waits")?,
     }
     writeln!(out)?;
-    line(out, "nodes", funnel.looked_at, "")?;
+    write_stage(out, "nodes", funnel.looked_at, "")?;
     for stage in funnel.stages.iter().filter(|stage| stage.out > 0) {
         let is_rejected_by_stage = |candidate: &&FunnelNode| match &candidate.outcome {
             Outcome::Rejected(reasons) => reasons.first().is_some_and(|first| first.filter == stage.filter),
@@ -111,17 +116,22 @@ fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut imp
         if stage.out as usize > NAMED_MAX {
             rejections.push(format!("and {} more", stage.out as usize - NAMED_MAX));
         }
-        line(out, &format!("{:?}", stage.filter), stage.left, &format!("-{}  {}", stage.out, rejections.join("; ")))?;
+        write_stage(
+            out,
+            &format!("{:?}", stage.filter),
+            stage.left,
+            &format!("-{}  {}", stage.out, rejections.join("; ")),
+        )?;
     }
-    scores(world, funnel, out)
+    write_scores(world, funnel, out)
 }
 
-/*>>write_stage*/ fn line(out: &mut impl Write, name: &str, remaining: u32, note: &str) -> io::Result<()> {
+fn write_stage(out: &mut impl Write, name: &str, remaining: u32, note: &str) -> io::Result<()> {
     writeln!(out, "{}", format!("  {name:<20}{remaining:>6}  {note}").trim_end())
 }
 
 /// Writes a row for each scored node, the chosen one first and the rest by descending total, with a column for each plugin.
-/*>>write_scores*/ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
+fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
     let scored = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
         Outcome::Scored { plugins, total } => Some((candidate.node, plugins, *total)),
         _ => None,
@@ -137,7 +147,8 @@ fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut imp
     for (node, plugins, total) in rows.iter().take(NODES_MAX) {
         let cell = |(heading, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
             let score = plugins.iter().find(|score| score.plugin == *plugin);
-            let text = score.map_or_else(|| "0".to_owned(), |score| format!("{} -> {}", score.normalized, score.weighted));
+            let text =
+                score.map_or_else(|| "0".to_owned(), |score| format!("{} -> {}", score.normalized, score.weighted));
             format!("  {text:>width$}", width = heading.len().max(16))
         };
         let cells: String = headings.iter().zip(&funnel.plugins).map(cell).collect();

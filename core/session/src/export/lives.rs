@@ -108,7 +108,7 @@ impl Lives {
             | EventKind::TaskUnblocked { task }
             | EventKind::TaskRequeued { task, .. } => {
                 if let Some(lifecycle) = self.open.get_mut(&task) {
-                    lifecycle.follow(event, candidates);
+                    lifecycle.on_event(event, candidates);
                 }
             }
             _ => {}
@@ -140,7 +140,7 @@ impl Lives {
 }
 
 impl Life {
-    /*>>on_event*/ fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+    fn on_event(&mut self, event: &Event, candidates: &[Candidate]) {
         let at = event.at;
         match event.kind {
             EventKind::TaskAssigned { node, attempt: number, why: reason, .. } => {

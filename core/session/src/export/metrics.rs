@@ -15,15 +15,19 @@ pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
     let latency = &series.latency;
-    table.rows("waiting", series.width, series.waiting.iter().map(|value| Some(f64::from(*value))))?;
-    table.rows("running", series.width, series.running.iter().map(|value| Some(f64::from(*value))))?;
-    table.rows("utilisation", series.width, series.busy.iter().map(|value| Some(f64::from(*value))))?;
-    table.rows("completed", series.width, series.completed.iter().map(|count| Some(f64::from(*count))))?;
+    table.write_rows("waiting", series.width, series.waiting.iter().map(|value| Some(f64::from(*value))))?;
+    table.write_rows("running", series.width, series.running.iter().map(|value| Some(f64::from(*value))))?;
+    table.write_rows("utilisation", series.width, series.busy.iter().map(|value| Some(f64::from(*value))))?;
+    table.write_rows("completed", series.width, series.completed.iter().map(|count| Some(f64::from(*count))))?;
     for (name, values) in
         [("turnaround_p50", &latency.p50), ("turnaround_p95", &latency.p95), ("turnaround_p99", &latency.p99)]
     {
         // Zero means that no task was completed in the interval.
-        table.rows(name, latency.width, values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))))?;
+        table.write_rows(
+            name,
+            latency.width,
+            values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))),
+        )?;
     }
     table.csv.flush()
 }
@@ -34,7 +38,7 @@ struct Table<W: Write> {
 }
 
 impl<W: Write> Table<W> {
-    /*>>write_rows*/ fn rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
+    fn write_rows(&mut self, name: &str, width: Duration, values: impl Iterator<Item = Option<f64>>) -> io::Result<()> {
         let interval_start = |index: usize| Time(width.0 * index as u64);
         for (index, value) in values.enumerate() {
             let from = interval_start(index);

@@ -34,7 +34,7 @@ pub fn text(scenario: &Scenario, table: &Table) -> String {
 pub fn text_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = page(&mut out, scenario, table, percentiles);
+    let _ = write_text(&mut out, scenario, table, percentiles);
     trim_lines(&out)
 }
 
@@ -43,12 +43,17 @@ pub(super) fn trim_lines(text: &str) -> String {
     text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
 
-/*>>write_text*/ fn page(out: &mut String, scenario: &Scenario, table: &Table, percentiles: &[LanePercentiles]) -> std::fmt::Result {
+fn write_text(
+    out: &mut String,
+    scenario: &Scenario,
+    table: &Table,
+    percentiles: &[LanePercentiles],
+) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
     super::control::write_mistake(out, scenario)?;
-    writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), seeds(scenario.seed, table.seeds))?;
+    writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), describe_seeds(scenario.seed, table.seeds))?;
     // In a scenario with clients, show the clients' metrics instead of the servers' task metrics.
     let has_tasks = !scenario.has_clients()
         && (scenario.compare.is_none() && !scenario.is_supervised() || !scenario.workload.is_empty());
@@ -69,7 +74,7 @@ pub(super) fn trim_lines(text: &str) -> String {
                 if reserves_cpu && metric.key == "utilisation" { RESERVED_LABEL } else { metric.name }
             )?;
             for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
-                let mark = mark(lane.best[index], metric.bars(*shortfall) && lane.figures[index].is_some());
+                let mark = mark(lane.best[index], metric.disqualifies(*shortfall) && lane.figures[index].is_some());
                 write!(out, "{:>width$}{mark} ", format_cell(metric.unit, lane.figures[index]))?;
             }
             let cells: Vec<_> = percentiles.iter().map(|lane| lane[index]).collect();
@@ -92,7 +97,7 @@ pub(super) fn trim_lines(text: &str) -> String {
         writeln!(out, "{RESERVED_LABEL}: {RESERVED_NOTE}")?;
     }
     if scenario.autoscale.is_some() {
-        cost_against_p99(out, table, &headings)?;
+        write_cost_against_p99(out, table, &headings)?;
     }
     if !has_tasks {
         return Ok(());
@@ -110,8 +115,10 @@ pub(super) fn trim_lines(text: &str) -> String {
     }
     writeln!(out, "\nfirst difference from {}", headings[0])?;
     for (lane, heading) in other_lanes() {
-        let text =
-            lane.parted.as_ref().map_or_else(|| "none".to_owned(), |divergence| describe_difference(divergence, &headings[0]));
+        let text = lane
+            .parted
+            .as_ref()
+            .map_or_else(|| "none".to_owned(), |divergence| describe_difference(divergence, &headings[0]));
         writeln!(out, "  {heading}: {text}")?;
     }
     Ok(())
@@ -132,7 +139,7 @@ fn write_percentiles(
         write!(out, "\n{:<NAME_WIDTH$}", format!("  {name} of seeds"))?;
         for lane in lanes {
             let value = Percentiles::values(*lane)[index];
-            write!(out, "{:>width$}  ", format_cell(unit, Estimate::of(value.as_slice())))?;
+            write!(out, "{:>width$}  ", format_cell(unit, Estimate::from_values(value.as_slice())))?;
         }
     }
     let counts = || lanes.iter().map(|lane| lane.map_or(0, |lane| lane.seeds));
@@ -170,7 +177,7 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
 }
 
 /// Writes the lanes in order of ascending cost, and marks those on the Pareto frontier of cost and p99 latency.
-/*>>write_cost_against_p99*/ fn cost_against_p99(out: &mut String, table: &Table, headings: &[String]) -> std::fmt::Result {
+fn write_cost_against_p99(out: &mut String, table: &Table, headings: &[String]) -> std::fmt::Result {
     let points = table.cost_and_p99();
     let status = |(is_on_frontier, shortfall): (bool, Option<Work>)| match (is_on_frontier, shortfall) {
         (true, _) => "Pareto frontier",
@@ -190,7 +197,7 @@ fn write_shortfalls(out: &mut String, table: &Table, headings: &[String]) -> std
     Ok(())
 }
 
-/*>>describe_seeds*/ pub(super) fn seeds(first: u64, count: u32) -> String {
+pub(super) fn describe_seeds(first: u64, count: u32) -> String {
     match count {
         1 => format!("seed {first}"),
         _ => format!("{count} seeds starting at {first}"),
@@ -265,7 +272,8 @@ fn format_short(value: f64) -> String {
 fn describe_paired(paired: &Paired) -> String {
     let Estimate { mean, interval } = paired.difference;
     let signed = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()));
-    let interval_text = interval.map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high))).unwrap_or_default();
+    let interval_text =
+        interval.map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high))).unwrap_or_default();
     let Paired { faster, alike, slower, .. } = paired;
     format!("{}{interval_text}; {faster} sooner, {slower} later, {alike} equal", signed(mean))
 }
@@ -321,7 +329,11 @@ pub fn csv_with_percentiles(table: &Table, percentiles: &[LanePercentiles], out:
         row.extend(
             counts.map_or_else(|| [(); 3].map(|()| String::new()), |counts| counts.map(|count| count.to_string())),
         );
-        row.push(lane.parted.as_ref().map_or_else(String::new, |divergence| divergence.difference.at.as_secs_f64().to_string()));
+        row.push(
+            lane.parted
+                .as_ref()
+                .map_or_else(String::new, |divergence| divergence.difference.at.as_secs_f64().to_string()),
+        );
         row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
             let values = metrics(&table.lanes).flat_map(|(index, _)| Percentiles::values(percentiles[index]));
@@ -351,7 +363,7 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": table.seeds,
-        "lanes": table.lanes.iter().zip(table.shortfalls()).map(lane).collect::<Vec<_>>(),
+        "lanes": table.lanes.iter().zip(table.shortfalls()).map(lane_json).collect::<Vec<_>>(),
     });
     if scenario.reserves_cpu() {
         document["utilisation_is_reserved"] = true.into();
@@ -375,9 +387,9 @@ pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[
     document
 }
 
-/*>>lane_json*/ fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {
+fn lane_json((lane, shortfall): (&Row, Option<Work>)) -> Value {
     let metric = |(index, metric): (usize, &Figure)| {
-        let mut value = estimate(lane.figures[index]);
+        let mut value = estimate_json(lane.figures[index]);
         if let Value::Object(fields) = &mut value {
             fields.insert("unit".to_owned(), json!(metric.unit));
             fields.insert("best".to_owned(), lane.best[index].into());
@@ -386,7 +398,7 @@ pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[
     };
     let paired = lane.paired.map(|paired| {
         let Paired { difference, faster, alike, slower } = paired;
-        json!({"turnaround": estimate(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
+        json!({"turnaround": estimate_json(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
     });
     let divergence = lane.parted.as_ref().map(|divergence| {
         let or_null = |action: &str| (!action.is_empty()).then(|| action.to_owned());
@@ -404,7 +416,7 @@ pub fn json_with_percentiles(scenario: &Scenario, table: &Table, percentiles: &[
 }
 
 /// Returns `{mean, low, high}`, only `{mean}` for a single run, or `null` if there is no estimate.
-/*>>estimate_json*/ pub(super) fn estimate(estimate: Option<Estimate>) -> Value {
+pub(super) fn estimate_json(estimate: Option<Estimate>) -> Value {
     match estimate {
         None => Value::Null,
         Some(Estimate { mean, interval: None }) => json!({ "mean": mean }),

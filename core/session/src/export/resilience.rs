@@ -9,7 +9,7 @@ use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures
 pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     let Some(resilience) = &view.metrics.resilience else { return Ok(()) };
     if let Some(metrics) = &resilience.clients {
-        clients(out, view, metrics)?;
+        write_clients(out, view, metrics)?;
     }
     if let Some(detector @ DetectorFigures { detected, false_alarms, messages, .. }) = &resilience.detector {
         let delay_text = if *detected > 0 {
@@ -40,10 +40,10 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
             count(alarm.fired, "time")
         )?;
     }
-    resilience.availability.as_ref().map_or(Ok(()), |metrics| availability(out, metrics))
+    resilience.availability.as_ref().map_or(Ok(()), |metrics| write_availability(out, metrics))
 }
 
-/*>>write_clients*/ fn clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Result {
+fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Result {
     writeln!(
         out,
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
@@ -63,8 +63,11 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
         "\ngoodput {goodput:.2} per second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
         wasted * 100.0
     )?;
-    let failures: Vec<_> =
-        metrics.failures.iter().map(|failure| format!("{} {}", Failure::ALL[failure.reason as usize].1, failure.requests)).collect();
+    let failures: Vec<_> = metrics
+        .failures
+        .iter()
+        .map(|failure| format!("{} {}", Failure::ALL[failure.reason as usize].1, failure.requests))
+        .collect();
     if !failures.is_empty() {
         writeln!(out, "failed: {}", failures.join(", "))?;
     }
@@ -78,7 +81,7 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     writeln!(out)
 }
 
-/*>>write_availability*/ fn availability(out: &mut String, metrics: &AvailabilityFigures) -> Result {
+fn write_availability(out: &mut String, metrics: &AvailabilityFigures) -> Result {
     let AvailabilityFigures { measured, formula, downtime, outages, failovers, .. } = metrics;
     let nines = metrics.nines.map_or_else(String::new, |nines| format!(" ({nines:.2} nines)"));
     writeln!(

@@ -15,7 +15,7 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
         return Ok(());
     }
     writeln!(out, "{:<24}{:>6}{:>10}{:>10}{:>14}  image", "service", "wave", "ready", "restarts", "ready after")?;
-    view.services.iter().take(LINES_MAX).try_for_each(|service| line(out, service))?;
+    view.services.iter().take(LINES_MAX).try_for_each(|service| write_service(out, service))?;
     if view.services.len() > LINES_MAX {
         writeln!(out, "and {} more", view.services.len() - LINES_MAX)?;
     }
@@ -39,7 +39,11 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
         writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
     for blocked in view.protected.iter().take(LINES_MAX) {
-        let container = view.containers.iter().find(|container| container.id == blocked.container).map_or("", |container| &container.name);
+        let container = view
+            .containers
+            .iter()
+            .find(|container| container.id == blocked.container)
+            .map_or("", |container| &container.name);
         let ready = blocked.ready;
         let must_stay = blocked.must_stay;
         writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
@@ -47,7 +51,7 @@ pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result 
     Ok(())
 }
 
-/*>>write_service*/ fn line(out: &mut String, service: &ServiceView) -> std::fmt::Result {
+fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
     let done = match service.kind {
         ServiceKind::Service | ServiceKind::Daemon => service.ready,
         ServiceKind::Job => service.completed,

@@ -15,7 +15,7 @@ const COMPONENTS_MAX: usize = 8_000_000;
 const EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Property names that every JavaScript object inherits. ShiViz uses host names as object keys, so they must avoid these.
-/*>>JS_INHERITED_PROPERTIES*/ const INHERITED: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
+const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
     __proto__ __defineGetter__ __defineSetter__ __lookupGetter__ __lookupSetter__";
 
 /// An event sink that collects events with their vector clocks.
@@ -53,7 +53,8 @@ impl Clocks {
         writeln!(out, "{EXPRESSION}\n")?;
         for entry in &self.entries {
             let components = entry.clock.iter().enumerate().filter(|(_, count)| **count > 0);
-            let clock: Vec<String> = components.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
+            let clock: Vec<String> =
+                components.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
             writeln!(out, "{}\n{} {{{}}}", entry.event, names[entry.host], clock.join(","))?;
         }
         out.flush()
@@ -73,7 +74,7 @@ impl Clocks {
             // JavaScript also treats the byte order mark as whitespace.
             let is_space = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
             let mut name: String = name.chars().map(|c| if is_space(c) { '_' } else { c }).collect();
-            while INHERITED.split(' ').any(|key| key == name) || !taken.insert(name.clone()) {
+            while JS_INHERITED_PROPERTIES.split(' ').any(|key| key == name) || !taken.insert(name.clone()) {
                 name.push('\'');
             }
             names[*index] = name;
@@ -164,7 +165,7 @@ mod tests {
         read(&String::from_utf8(out).unwrap())
     }
 
-    /*>>RAFT_SCENARIO*/ const PLANE: &str = "
+    const RAFT_SCENARIO: &str = "
 version: 1
 until: 10s
 control: {raft: {nodes: 3}}
@@ -174,7 +175,7 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
 
     #[test]
     fn every_host_counts_its_own_events_from_one() {
-        let log = log(PLANE);
+        let log = log(RAFT_SCENARIO);
         let mut counts = BTreeMap::new();
         for (_, host, clock) in &log {
             let count = counts.entry(host.clone()).or_insert(0);
@@ -188,7 +189,7 @@ workload: [{class: 'two words', arrivals: {poisson: {rate: 3}}, service: {fixed:
 
     #[test]
     fn clock_of_a_delivery_dominates_the_clock_of_its_send() {
-        let log = log(PLANE);
+        let log = log(RAFT_SCENARIO);
         let mut deliveries = 0;
         for (event, _, clock) in &log {
             let Some((_, kind)) = event.split_once(' ') else { continue };

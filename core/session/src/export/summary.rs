@@ -41,11 +41,11 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
         if !view.services.is_empty() {
             out.push('\n');
         }
-        let _ = tasks(&mut out, view, progress);
+        let _ = write_tasks(&mut out, view, progress);
     }
-    let _ = workers(&mut out, scenario, &view.workers);
+    let _ = write_workers(&mut out, scenario, &view.workers);
     if !omit_tasks {
-        let _ = queue(&mut out, &view.metrics.series);
+        let _ = write_queue_sparkline(&mut out, &view.metrics.series);
     }
     let _ = write_footer(&mut out, view, report);
     out
@@ -62,17 +62,17 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
         Binding::Early => "early binding",
         Binding::Late => "late binding",
     };
-    let queue = policy::<Queue>(&view.queue_policy);
+    let queue = describe_policy::<Queue>(&view.queue_policy);
     let node_selection = match view.place_policy.key {
         _ if scenario.workload.is_empty() && scenario.batch.is_some() => "nodes by the batch scheduler".to_owned(),
         _ if view.binding.reserves_nodes(view.queue_policy.key) => "nodes by backfilling".to_owned(),
-        "balancer" => format!("balance {}", policy::<Balance>(&view.balance_policy)),
-        _ => format!("place {}", policy::<Place>(&view.place_policy)),
+        "balancer" => format!("balance {}", describe_policy::<Balance>(&view.balance_policy)),
+        _ => format!("place {}", describe_policy::<Place>(&view.place_policy)),
     };
     writeln!(out, "\n{binding}, queue {queue}, {node_selection}, seed {}, until {}\n", scenario.seed, view.now)
 }
 
-/*>>describe_policy*/ fn policy<F: Family>(policy: &PolicyView) -> String {
+fn describe_policy<F: Family>(policy: &PolicyView) -> String {
     let entry = F::TABLE.iter().find(|entry| entry.key == policy.key);
     let kinds = entry.into_iter().flat_map(|entry| entry.params).map(|param| param.kind);
     let formatted = kinds.zip(&policy.params).map(|(kind, (key, value))| match (kind, value) {
@@ -97,16 +97,16 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-/*>>write_tasks*/ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
+fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
     writeln!(
         out,
         "{:<20}{:>8}  {:<11}{:>10}{:>10}{:>10}{:>10}{:>10}",
         "", "done", "", "mean", "p50", "p90", "p99", "max"
     )?;
-    summary(out, "all tasks", &view.metrics.all)?;
+    write_task_stats(out, "all tasks", &view.metrics.all)?;
     if view.classes.len() > 1 {
         for class in &view.classes {
-            summary(out, &class.name, &class.metrics)?;
+            write_task_stats(out, &class.name, &class.metrics)?;
         }
     }
     let Tally { arrived, submitting, waiting, running, completed, rejected, requeued, fenced, moved, preempted } =
@@ -158,12 +158,12 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
     if view.predict_policy.key != "exact" {
         let error = format_seconds(metrics.prediction_error);
-        writeln!(out, "work predicted by {}, mean error {error}", policy::<Predict>(&view.predict_policy))?;
+        writeln!(out, "work predicted by {}, mean error {error}", describe_policy::<Predict>(&view.predict_policy))?;
     }
     Ok(())
 }
 
-/*>>write_task_stats*/ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
+fn write_task_stats(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
     let name: String = name.chars().take(19).collect();
     let rows = [
         ("response", &summary.response, format_seconds as fn(f64) -> String),
@@ -190,7 +190,7 @@ pub(super) fn format_seconds(seconds: f64) -> String {
     }
 }
 
-/*>>write_workers*/ fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
+fn write_workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
     let note = if scenario.reserves_cpu() { "includes the CPU requests of containers, used or not" } else { "" };
     writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
     for worker in workers.iter().take(WORKERS_MAX) {
@@ -208,7 +208,7 @@ pub(super) fn format_seconds(seconds: f64) -> String {
     Ok(())
 }
 
-/*>>write_queue_sparkline*/ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
+fn write_queue_sparkline(out: &mut String, series: &Series) -> std::fmt::Result {
     let length = series.waiting.len();
     if length == 0 {
         return Ok(());
@@ -222,13 +222,17 @@ pub(super) fn format_seconds(seconds: f64) -> String {
         .collect();
     let peak = means.iter().copied().fold(0.0, f32::max);
     let level = |mean: &f32| {
-        if peak > 0.0 && *mean > 0.0 { LEVELS[((mean / peak * 8.0).ceil() as usize).clamp(1, 8)] } else { LEVELS[0] }
+        if peak > 0.0 && *mean > 0.0 {
+            SPARKLINE_LEVELS[((mean / peak * 8.0).ceil() as usize).clamp(1, 8)]
+        } else {
+            SPARKLINE_LEVELS[0]
+        }
     };
     let line: String = means.iter().map(level).collect();
     writeln!(out, "\n{:<20}{line:<WIDTH$}  peak {peak:.1}", "tasks waiting")
 }
 
-/*>>SPARKLINE_LEVELS*/ const LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
+const SPARKLINE_LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
 fn write_footer(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
     writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, view.next.0)?;

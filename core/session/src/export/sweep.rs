@@ -1,6 +1,8 @@
 //! Formats the curves of a load sweep as text, CSV or JSON. A sweep compares several settings, called lanes, at rising offered load (rho).
 
-use super::race::{column_headings, estimate, format_cell, interval_cells, mark, seeds, share_undone, trim_lines};
+use super::race::{
+    column_headings, describe_seeds, estimate_json, format_cell, interval_cells, mark, share_undone, trim_lines,
+};
 use super::{io_error, text_cell};
 use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
 use serde_json::{Value, json};
@@ -19,16 +21,16 @@ const INTERVAL_COLUMN_WIDTH: usize = 19;
 pub fn text(scenario: &Scenario, curves: &Curves) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = page(&mut out, scenario, curves);
+    let _ = write_text(&mut out, scenario, curves);
     trim_lines(&out)
 }
 
-/*>>write_text*/ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Result {
+fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
     let lanes = curves.lanes.len();
-    writeln!(out, "the same tasks in {lanes} lanes at rising load, {}\n", seeds(scenario.seed, curves.seeds))?;
+    writeln!(out, "the same tasks in {lanes} lanes at rising load, {}\n", describe_seeds(scenario.seed, curves.seeds))?;
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
     let width = if curves.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
@@ -138,7 +140,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
 /// Returns the curves as JSON. `winners` holds the lane with the lowest mean at each load, and `clear_winners` has `null` where its lead is not significant. A lane that leaves too much work undone at a load cannot win there, and has its work counts in `shortfall`.
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let lane = |(lane, shortfall): (&Cell, Option<Work>)| {
-        let estimate_for = |measure| estimate(lane.estimate(measure));
+        let estimate_for = |measure| estimate_json(lane.estimate(measure));
         json!({"completed": lane.completed, "mean": estimate_for(Measure::Mean), "p99": estimate_for(Measure::P99), "shortfall": shortfall})
     };
     let point = |point: &Point| {

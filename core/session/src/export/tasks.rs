@@ -11,7 +11,7 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 /// The size of the CSV writer's buffer.
-/*>>BUFFER_BYTES*/ const BUFFER: usize = 1 << 16;
+const BUFFER_BYTES: usize = 1 << 16;
 
 const HEADER: [&str; 15] = [
     "task",
@@ -68,7 +68,7 @@ impl Table {
     /// # Errors
     /// Returns an error if writing to `out` fails.
     pub fn write(&self, world: &World, out: impl Write) -> io::Result<()> {
-        let mut csv = csv::WriterBuilder::new().buffer_capacity(BUFFER).from_writer(out);
+        let mut csv = csv::WriterBuilder::new().buffer_capacity(BUFFER_BYTES).from_writer(out);
         let mut cells = Cells::default();
         csv.write_record(HEADER).map_err(io_error)?;
         let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect();
@@ -178,15 +178,15 @@ impl Row {
             (_, None, None) => "waiting",
         };
         match &self.name {
-            Some(name) => cells.word(name),
+            Some(name) => cells.write_text(name),
             None => cells.write(task),
         }
-        cells.word(class);
+        cells.write_text(class);
         cells.write(self.priority);
         cells.time(Some(self.arrival));
         cells.duration(Some(self.work));
-        cells.word(outcome);
-        cells.word(node);
+        cells.write_text(outcome);
+        cells.write_text(node);
         cells.write(self.attempts);
         cells.time(self.first_run);
         cells.time(completed);
@@ -206,7 +206,7 @@ struct Cells {
 }
 
 impl Cells {
-    /*>>write_text*/ fn word(&mut self, text: &str) {
+    fn write_text(&mut self, text: &str) {
         self.record.push_field(text_cell(text).as_bytes());
     }
 
@@ -221,7 +221,7 @@ impl Cells {
     fn optional(&mut self, value: Option<impl fmt::Display>) {
         match value {
             Some(value) => self.write(value),
-            None => self.word(""),
+            None => self.write_text(""),
         }
     }
 

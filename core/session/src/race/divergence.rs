@@ -71,8 +71,11 @@ impl Divergence {
             let Some(at) = next.filter(|at| *at < end) else { return };
             let [left, right] = [0, 1].map(|lane| self.take_instant(lane, at));
             if left != right {
-                let first_missing = |moves: &[Move], other_moves: &[Move]| moves.iter().copied().find(|entry| !other_moves.contains(entry));
-                self.found = Some(Difference { at, here: first_missing(&left, &right), there: first_missing(&right, &left) });
+                let first_missing = |moves: &[Move], other_moves: &[Move]| {
+                    moves.iter().copied().find(|entry| !other_moves.contains(entry))
+                };
+                self.found =
+                    Some(Difference { at, here: first_missing(&left, &right), there: first_missing(&right, &left) });
                 self.pending = Default::default();
             }
         }
@@ -116,7 +119,7 @@ mod tests {
         Event { kind, ..starts(at, node, task) }
     }
 
-    /*>>first_difference*/ fn found(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
+    fn first_difference(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
         let mut divergence = Divergence::default();
         for (lane, events) in lanes.into_iter().enumerate() {
             events.iter().for_each(|event| divergence.take(lane, event));
@@ -129,7 +132,7 @@ mod tests {
     fn the_order_within_an_instant_is_no_difference() {
         let left = [starts(5, 0, 1), starts(5, 1, 2), stops(9, 0, 1)];
         let right = [starts(5, 1, 2), starts(5, 0, 1), stops(9, 0, 1)];
-        assert_eq!(found([&left, &right], 100), None);
+        assert_eq!(first_difference([&left, &right], 100), None);
     }
 
     #[test]
@@ -138,8 +141,8 @@ mod tests {
         let right = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
         let start_of = |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
         let difference = Difference { at: Time(9), here: start_of(3), there: start_of(2) };
-        assert_eq!(found([&left, &right], 10), Some(difference));
-        assert_eq!(found([&left, &right], 9), None, "the instant is not over");
+        assert_eq!(first_difference([&left, &right], 10), Some(difference));
+        assert_eq!(first_difference([&left, &right], 9), None, "the instant is not over");
     }
 
     #[test]
@@ -147,7 +150,7 @@ mod tests {
         let stop = Some(Move { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
         let left = [starts(5, 0, 1)];
         let right = [starts(5, 0, 1), stops(7, 0, 1)];
-        assert_eq!(found([&left, &right], 100), Some(Difference { at: Time(7), here: None, there: stop }));
-        assert_eq!(found([&right, &left], 100), Some(Difference { at: Time(7), here: stop, there: None }));
+        assert_eq!(first_difference([&left, &right], 100), Some(Difference { at: Time(7), here: None, there: stop }));
+        assert_eq!(first_difference([&right, &left], 100), Some(Difference { at: Time(7), here: stop, there: None }));
     }
 }

@@ -13,7 +13,7 @@ pub struct Estimate {
 
 impl Estimate {
     /// Estimates the mean from one value per run. Returns `None` if `values` is empty. An infinite value gives an infinite mean without an interval.
-    /*>>from_values*/ pub fn of(values: &[f64]) -> Option<Self> {
+    pub fn from_values(values: &[f64]) -> Option<Self> {
         let count = values.len() as f64;
         let mean = values.iter().sum::<f64>() / count;
         match values.len() {
@@ -28,9 +28,19 @@ impl Estimate {
         }
     }
 
+    /// The older name of [`Self::from_values`].
+    pub fn of(values: &[f64]) -> Option<Self> {
+        Self::from_values(values)
+    }
+
     /// Returns whether the mean differs significantly from 0, that is, the interval excludes 0. Identical values in every run give an interval of zero width.
-    /*>>is_significant*/ pub fn is_clear(&self) -> bool {
+    pub fn is_significant(&self) -> bool {
         self.interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0)
+    }
+
+    /// The older name of [`Self::is_significant`].
+    pub fn is_clear(&self) -> bool {
+        self.is_significant()
     }
 }
 
@@ -59,18 +69,18 @@ mod tests {
 
     #[test]
     fn one_run_has_no_interval_and_equal_runs_have_one_without_width() {
-        assert_eq!(Estimate::of(&[]), None);
-        assert_eq!(Estimate::of(&[3.0]), Some(Estimate { mean: 3.0, interval: None }));
-        let equal = Estimate::of(&[3.0, 3.0]).unwrap();
+        assert_eq!(Estimate::from_values(&[]), None);
+        assert_eq!(Estimate::from_values(&[3.0]), Some(Estimate { mean: 3.0, interval: None }));
+        let equal = Estimate::from_values(&[3.0, 3.0]).unwrap();
         assert_eq!(equal.interval, Some([3.0, 3.0]));
-        assert!(equal.is_clear());
-        assert!(!Estimate::of(&[0.0, 0.0]).unwrap().is_clear());
+        assert!(equal.is_significant());
+        assert!(!Estimate::from_values(&[0.0, 0.0]).unwrap().is_significant());
     }
 
     #[test]
     fn interval_uses_the_t_distribution() {
         // Mean 2, variance 1, three runs.
-        let [low, high] = Estimate::of(&[1.0, 2.0, 3.0]).unwrap().interval.unwrap();
+        let [low, high] = Estimate::from_values(&[1.0, 2.0, 3.0]).unwrap().interval.unwrap();
         let half_width = 4.3027 / 3.0_f64.sqrt();
         assert!((low - (2.0 - half_width)).abs() < 1e-12);
         assert!((high - (2.0 + half_width)).abs() < 1e-12);
@@ -93,7 +103,7 @@ mod tests {
         for _ in 0..4_000 {
             // Sums of twelve uniform draws are near enough to normal, with mean 6.
             let values: Vec<f64> = (0..5).map(|_| (0..12).map(|_| rng.unit()).sum()).collect();
-            let [low, high] = Estimate::of(&values).unwrap().interval.unwrap();
+            let [low, high] = Estimate::from_values(&values).unwrap().interval.unwrap();
             covered += u32::from(low <= 6.0 && 6.0 <= high);
         }
         assert!((3_740..3_860).contains(&covered), "{covered} of 4000");

@@ -13,7 +13,7 @@ use switchyard_world::expect;
 use switchyard_world::world::World;
 
 /// The distance above the starting value at which the search gives up.
-/*>>DISTANCE_MAX*/ const REACH: u32 = 64;
+const DISTANCE_MAX: u32 = 64;
 /// The maximum number of simulation steps in one trial.
 const STEPS_MAX: u64 = 20_000_000;
 
@@ -86,7 +86,7 @@ pub struct ValueTrials {
 impl ValueTrials {
     /// Returns the mean of the metric, if every trial has a value.
     pub fn estimate(&self) -> Option<Estimate> {
-        Estimate::of(&self.values.iter().copied().collect::<Option<Vec<_>>>()?)
+        Estimate::from_values(&self.values.iter().copied().collect::<Option<Vec<_>>>()?)
     }
 
     fn runs(&self) -> u32 {
@@ -119,7 +119,7 @@ pub struct FewestSearch {
     /// The smallest value that may give a valid scenario. For example, a fault may name a replica that a smaller group lacks.
     floor: u32,
     /// Outcomes that were recorded before the search needed them.
-    /*>>buffered*/ early: BTreeMap<FewestTrial, FewestOutcome>,
+    buffered: BTreeMap<FewestTrial, FewestOutcome>,
 }
 
 impl FewestSearch {
@@ -127,7 +127,7 @@ impl FewestSearch {
     pub fn new(plan: &FewestPlan) -> Self {
         let start = plan.start.max(1);
         let seeds = plan.seeds.max(1);
-        Self { start, seeds, trials: BTreeMap::new(), floor: 1, early: BTreeMap::new() }
+        Self { start, seeds, trials: BTreeMap::new(), floor: 1, buffered: BTreeMap::new() }
     }
 
     /// Returns the trials to run, most urgent first, or none if the search is finished. All but the first are speculative: they assume that a value's later seeds behave like its earlier ones, and that an untried value passes only if it is above the start and above every failed value.
@@ -151,8 +151,10 @@ impl FewestSearch {
     /// # Errors
     /// Returns an error if the search needs a trial that failed, or a value at or above the start that makes the scenario invalid.
     pub fn record(&mut self, trial: FewestTrial, outcome: FewestOutcome) -> Result<(), String> {
-        self.early.insert(trial, outcome);
-        while let Some((FewestTrial { value, .. }, outcome)) = self.next().and_then(|needed| self.early.remove_entry(&needed)) {
+        self.buffered.insert(trial, outcome);
+        while let Some((FewestTrial { value, .. }, outcome)) =
+            self.next().and_then(|needed| self.buffered.remove_entry(&needed))
+        {
             match outcome {
                 FewestOutcome::Ran(is_met, metric) => {
                     let trials = self.trials.entry(value).or_default();
@@ -196,7 +198,7 @@ impl FewestSearch {
         let Some((low, high)) = self.bracket() else {
             let Some((&largest, _)) = self.trials.last_key_value() else { return Some(self.start) };
             let gap = largest.saturating_sub(self.start).max(1);
-            return (gap < REACH).then_some(largest + gap);
+            return (gap < DISTANCE_MAX).then_some(largest + gap);
         };
         if low + 1 < high {
             // Double the step down from the start each time, but do not go below the midpoint.

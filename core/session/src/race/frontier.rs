@@ -4,8 +4,9 @@ use super::{Table, Work};
 
 /// Returns whether each `[cost, p99]` point is on the Pareto frontier, meaning that no other is as good in both and better in one.
 pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
-    let is_dominated =
-        |point: &[f64; 2]| points.iter().flatten().any(|other| other[0] <= point[0] && other[1] <= point[1] && other != point);
+    let is_dominated = |point: &[f64; 2]| {
+        points.iter().flatten().any(|other| other[0] <= point[0] && other[1] <= point[1] && other != point)
+    };
     points.iter().map(|point| point.as_ref().is_some_and(|point| !is_dominated(point))).collect()
 }
 

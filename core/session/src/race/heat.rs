@@ -38,7 +38,7 @@ pub(super) struct NamedDifference {
 /// The results of a heat. Each field is indexed by lane.
 pub(super) struct HeatOutcome {
     /// Each lane's metric values, in the order of [`FIGURES`].
-    /*>>metrics*/ pub figures: Vec<Vec<Option<f64>>>,
+    pub metrics: Vec<Vec<Option<f64>>>,
     pub fingerprints: Vec<Fingerprint>,
     pub paired_totals: Vec<PairedTotals>,
     /// Each lane's first difference from the first lane, which itself has `None`.
@@ -50,7 +50,7 @@ impl Heat {
         let runner = |lane: &LaneConfig| {
             let scenario = Scenario { seed, ..lane.config.scenario.clone() };
             let world = World::from_config(&lane.config.with_scenario(scenario))
-                .map_err(|problem| Refused::of(lane, problem))?;
+                .map_err(|problem| Refused::for_lane(lane, problem))?;
             Ok(Runner { world, fingerprint: Fingerprint::default(), is_finished: false })
         };
         Ok(Self {
@@ -71,7 +71,7 @@ impl Heat {
             self.catch_up(lane, now);
         }
         for (runner, lane) in self.runners.iter().zip(lanes) {
-            runner.world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
+            runner.world.check_scripts().map_err(|problem| Refused::for_lane(lane, problem))?;
         }
         let all_finished = self.runners.iter().all(|runner| runner.is_finished);
         self.compare(if all_finished { Time::NEVER } else { now });
@@ -82,7 +82,7 @@ impl Heat {
                 let name = self.runners[lane].world.task_name(task);
                 let message =
                     format!("{name} is not the same task as in the other lanes, or is missing in one of them");
-                Err(Refused::of(&lanes[lane], switchyard_scenario::Problem { path: String::new(), message }))
+                Err(Refused::for_lane(&lanes[lane], switchyard_scenario::Problem { path: String::new(), message }))
             }
         }
     }
@@ -148,7 +148,7 @@ impl Heat {
                 .collect()
         };
         HeatOutcome {
-            figures: self.runners.iter().zip(lanes).map(lane_metrics).collect(),
+            metrics: self.runners.iter().zip(lanes).map(lane_metrics).collect(),
             fingerprints: self.runners.iter().map(|runner| runner.fingerprint).collect(),
             paired_totals: self.pairs.totals(),
             first_differences: self.first_differences.clone(),

@@ -21,7 +21,8 @@ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
                 "the tasks of this source are written out, and only drawn arrivals have a rate to change",
             ));
         };
-        let work = service.mean_micros().ok_or_else(|| source_problem(".service", "work has no mean, so there is no load"))?;
+        let work =
+            service.mean_micros().ok_or_else(|| source_problem(".service", "work has no mean, so there is no load"))?;
         Ok(arrivals.mean_rate() * work / 1e6 * source.cpu.unwrap_or(1.0))
     };
     let demand: f64 = scenario.workload.iter().enumerate().map(source_demand).sum::<Result<f64, _>>()?;

@@ -84,13 +84,18 @@ impl Figure {
     }
 
     /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is disqualified from winning this metric.
-    /*>>disqualifies*/ pub fn bars(&self, shortfall: Option<Work>) -> bool {
+    pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
+    }
+
+    /// The older name of [`Self::disqualifies`].
+    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+        self.disqualifies(shortfall)
     }
 
     /// Returns whether each lane is best in this metric; none is if all are equally good. If two confidence intervals overlap, neither mean beats the other. A lane that is disqualified by its shortfall is never best and beats no other.
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
-        self.best_among(estimates, shortfalls.iter().map(|shortfall| !self.bars(*shortfall)))
+        self.best_among(estimates, shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)))
     }
 
     /// Marks the best of the lanes for which `may_win` yields `true`.
@@ -101,11 +106,16 @@ impl Figure {
     }
 
     /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as when no task was completed. Write latencies, failovers and stale reads are not available this way, and need [`Figure::measure`].
-    /*>>value*/ pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+    pub fn value(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
             Source::Facts => None,
         }
+    }
+
+    /// The older name of [`Self::value`].
+    pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+        self.value(metrics, tally)
     }
 
     /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run has no value.
@@ -146,9 +156,14 @@ fn clear_winners(better: Better, all: &[Option<Estimate>], eligible: &[Option<Es
         };
         are_disjoint && better.than(a.mean, b.mean)
     };
-    let is_beaten = |estimate: &Estimate, competitors: &[Option<Estimate>]| competitors.iter().flatten().any(|other| beats(other, estimate));
+    let is_beaten = |estimate: &Estimate, competitors: &[Option<Estimate>]| {
+        competitors.iter().flatten().any(|other| beats(other, estimate))
+    };
     let all_equal = !all.iter().flatten().any(|estimate| is_beaten(estimate, all));
-    eligible.iter().map(|estimate| !all_equal && estimate.as_ref().is_some_and(|estimate| !is_beaten(estimate, eligible))).collect()
+    eligible
+        .iter()
+        .map(|estimate| !all_equal && estimate.as_ref().is_some_and(|estimate| !is_beaten(estimate, eligible)))
+        .collect()
 }
 
 /// Returns `value` if any task was completed.
@@ -178,7 +193,7 @@ const fn metric(
     Figure { key, name, unit, better, source: Source::View(read) }
 }
 
-/*>>metric_from_facts*/ const fn fact(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
+const fn metric_from_facts(key: &'static str, name: &'static str, unit: Unit, better: Better) -> Figure {
     Figure { key, name, unit, better, source: Source::Facts }
 }
 
@@ -270,12 +285,12 @@ pub const FIGURES: &[Figure] = &[
     metric("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),
-    fact("probe_latency_p50", "write latency p50", Unit::Seconds, Better::Less),
-    fact("probe_latency_p99", "write latency p99", Unit::Seconds, Better::Less),
-    fact("failovers", "failovers", Unit::Count, Better::Neither),
-    fact("failover_mean", "mean failover", Unit::Seconds, Better::Less),
-    fact("failover_max", "longest failover", Unit::Seconds, Better::Less),
-    fact("stale_reads", "stale reads", Unit::Count, Better::Less),
+    metric_from_facts("probe_latency_p50", "write latency p50", Unit::Seconds, Better::Less),
+    metric_from_facts("probe_latency_p99", "write latency p99", Unit::Seconds, Better::Less),
+    metric_from_facts("failovers", "failovers", Unit::Count, Better::Neither),
+    metric_from_facts("failover_mean", "mean failover", Unit::Seconds, Better::Less),
+    metric_from_facts("failover_max", "longest failover", Unit::Seconds, Better::Less),
+    metric_from_facts("stale_reads", "stale reads", Unit::Count, Better::Less),
     metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).offered)),
     metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| Some(Work::so_far(m, t).undone)),
     metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).in_flight)),
@@ -301,7 +316,9 @@ mod tests {
 
     #[test]
     fn a_mean_within_the_interval_of_another_is_not_beaten() {
-        let mean = |mean: f64, half_width: f64| Some(Estimate { mean, interval: Some([mean - half_width, mean + half_width]) });
+        let mean = |mean: f64, half_width: f64| {
+            Some(Estimate { mean, interval: Some([mean - half_width, mean + half_width]) })
+        };
         let marks = |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
         assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);

@@ -20,11 +20,11 @@ struct TaskIdentity {
 struct PairedTask {
     task: TaskIdentity,
     /// Whether the task has arrived and how it ended, indexed by lane.
-    lanes: Vec<(bool, End)>,
+    lanes: Vec<(bool, TaskOutcome)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>TaskOutcome*/ enum End {
+enum TaskOutcome {
     Open,
     Rejected,
     Done(Duration),
@@ -48,7 +48,7 @@ pub(super) struct PairedTotals {
     /// The sum of this lane's turnaround times minus the first lane's, in microseconds.
     pub difference: i128,
     pub faster: u64,
-    /*>>equal*/ pub alike: u64,
+    pub equal: u64,
     pub slower: u64,
 }
 
@@ -74,8 +74,8 @@ impl PairedTasks {
             EventKind::TaskArrived { task, class, work, priority } => {
                 self.arrive(lane, task, TaskIdentity { arrival: event.at, class, work, priority });
             }
-            EventKind::TaskCompleted { task, turnaround, .. } => self.end(lane, task, End::Done(turnaround)),
-            EventKind::TaskRejected { task, .. } => self.end(lane, task, End::Rejected),
+            EventKind::TaskCompleted { task, turnaround, .. } => self.end(lane, task, TaskOutcome::Done(turnaround)),
+            EventKind::TaskRejected { task, .. } => self.end(lane, task, TaskOutcome::Rejected),
             _ => {}
         }
     }
@@ -105,7 +105,7 @@ impl PairedTasks {
         let lanes = self.totals.len();
         let index = task.0.checked_sub(self.first).map(|index| index as usize);
         if index == Some(self.open.len()) {
-            self.open.push_back(PairedTask { task: identity, lanes: vec![(false, End::Open); lanes] });
+            self.open.push_back(PairedTask { task: identity, lanes: vec![(false, TaskOutcome::Open); lanes] });
         }
         match index.and_then(|index| self.open.get_mut(index)) {
             Some(pair) if pair.task == identity => pair.lanes[lane].0 = true,
@@ -113,12 +113,12 @@ impl PairedTasks {
         }
     }
 
-    fn end(&mut self, lane: usize, task: TaskId, end: End) {
+    fn end(&mut self, lane: usize, task: TaskId, end: TaskOutcome) {
         let index = task.0.checked_sub(self.first).map(|index| index as usize);
         if let Some(pair) = index.and_then(|index| self.open.get_mut(index)) {
             pair.lanes[lane].1 = end;
         }
-        while self.open.front().is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != End::Open)) {
+        while self.open.front().is_some_and(|pair| pair.lanes.iter().all(|(_, end)| *end != TaskOutcome::Open)) {
             let pair = self.open.pop_front().expect("there is a front");
             pair.add_to(&mut self.totals);
             self.first += 1;
@@ -128,12 +128,12 @@ impl PairedTasks {
 
 impl PairedTask {
     fn add_to(&self, sums: &mut [PairedTotals]) {
-        let End::Done(first) = self.lanes[0].1 else { return };
+        let TaskOutcome::Done(first) = self.lanes[0].1 else { return };
         for (sum, (_, end)) in sums.iter_mut().zip(&self.lanes) {
-            let End::Done(turnaround) = *end else { continue };
+            let TaskOutcome::Done(turnaround) = *end else { continue };
             sum.difference += i128::from(turnaround.0) - i128::from(first.0);
             sum.faster += u64::from(turnaround < first);
-            sum.alike += u64::from(turnaround == first);
+            sum.equal += u64::from(turnaround == first);
             sum.slower += u64::from(turnaround > first);
         }
     }
@@ -172,8 +172,8 @@ mod tests {
         for (lane, task, turnaround) in [(0, 0, 10), (0, 1, 20), (0, 2, 30), (1, 3, 5), (1, 1, 15), (1, 0, 12)] {
             pairs.on_event(lane, &done(task, turnaround));
         }
-        let sum = PairedTotals { difference: 2 - 5, faster: 1, alike: 0, slower: 1 };
-        assert_eq!(pairs.totals(), [PairedTotals { alike: 3, ..PairedTotals::default() }, sum]);
+        let sum = PairedTotals { difference: 2 - 5, faster: 1, equal: 0, slower: 1 };
+        assert_eq!(pairs.totals(), [PairedTotals { equal: 3, ..PairedTotals::default() }, sum]);
         assert_eq!(pairs.first, 2, "what has ended everywhere is forgotten");
         assert_eq!(pairs.open.len(), 2, "what has ended everywhere is forgotten");
         assert_eq!(pairs.final_mismatch(), None);

@@ -29,7 +29,7 @@ pub(super) fn run_all<T: Send, E: Send>(
                 on_progress(progress.iter().sum::<f64>() / count as f64);
             };
             let result = run(index, &report);
-report(1.0);
+            report(1.0);
             failed.fetch_or(result.is_err(), Ordering::Relaxed);
             done.push((index, result));
         }
@@ -56,7 +56,10 @@ mod tests {
     fn results_come_in_order_and_the_first_error_counts() {
         let reported = Mutex::new(Vec::new());
         let on_progress = |fraction: f64| reported.lock().unwrap().push(fraction);
-        assert_eq!(run_all(50, |index, _| Ok::<_, ()>(index * 2), &on_progress), Ok((0..50).map(|index| index * 2).collect()));
+        assert_eq!(
+            run_all(50, |index, _| Ok::<_, ()>(index * 2), &on_progress),
+            Ok((0..50).map(|index| index * 2).collect())
+        );
         let reported = reported.into_inner().unwrap();
         assert!(reported.len() == 50, "{reported:?}");
         assert!(reported.is_sorted(), "{reported:?}");

@@ -36,7 +36,7 @@ const POLICIES: [&str; 14] = [
     "autoscaler",
 ];
 /// The policies whose value alone is a clear lane name, such as `sjf` for `queue=sjf`.
-/*>>NAMED_BY_VALUE*/ const PLAIN: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
+const NAMED_BY_VALUE: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
 
 /// The overrides that one lane applies to the scenario, as in [`Scenario::with`]. There are none for the unchanged scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,11 +76,11 @@ pub struct Refused {
 }
 
 impl Refused {
-    /*>>for_race*/ pub(super) fn all(message: impl Into<String>) -> Self {
+    pub(super) fn for_race(message: impl Into<String>) -> Self {
         Self { lane: String::new(), problem: Problem { path: String::new(), message: message.into() } }
     }
 
-    /*>>for_lane*/ pub(super) fn of(lane: &LaneConfig, problem: Problem) -> Self {
+    pub(super) fn for_lane(lane: &LaneConfig, problem: Problem) -> Self {
         Self { lane: lane.setting.name.clone(), problem }
     }
 }
@@ -102,7 +102,7 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
         if config.additions.is_empty() {
             Ok(Lane { setting, scenario: config.scenario })
         } else {
-            Err(Refused::all("a lane sets a key that is not supported here"))
+            Err(Refused::for_race("a lane sets a key that is not supported here"))
         }
     };
     lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
@@ -116,7 +116,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     if !LANES.contains(&settings.len()) {
         let min = LANES.start();
         let max = LANES.end();
-        return Err(Refused::all(format!("a race has {min} to {max} lanes, not {}", settings.len())));
+        return Err(Refused::for_race(format!("a race has {min} to {max} lanes, not {}", settings.len())));
     }
     let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
@@ -132,7 +132,10 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         let scenario = &config.scenario;
         let base_scenario = &base.scenario;
         let checks = [
-            ("workload", scenario.workload == base_scenario.workload && config.additions.workload == base.additions.workload),
+            (
+                "workload",
+                scenario.workload == base_scenario.workload && config.additions.workload == base.additions.workload,
+            ),
             ("batch.jobs", jobs(scenario) == jobs(base_scenario)),
             ("seed", scenario.seed == base_scenario.seed),
             ("until", scenario.until == base_scenario.until),
@@ -221,7 +224,7 @@ struct Replaceable {
 
 impl Setting {
     /// Returns whether the setting overrides the value at `path`, or a part of it.
-    /*>>overrides_path*/ fn sets(&self, path: &str) -> bool {
+    fn overrides_path(&self, path: &str) -> bool {
         let is_subpath = |rest: &str| rest.is_empty() || rest.starts_with(['.', '[']);
         self.sets.iter().any(|(overridden, _)| overridden.strip_prefix(path).is_some_and(is_subpath))
     }
@@ -238,7 +241,7 @@ fn keep_policies(lanes: &mut [LaneConfig]) {
         let first = &lanes[0].config.scenario.policies;
         let differs = lanes.iter().any(|lane| !is_equal(first, &lane.config.scenario.policies));
         for LaneConfig { setting, config } in &mut *lanes {
-            if setting.sets(path) || (differs && setting.sets_all_policies()) {
+            if setting.overrides_path(path) || (differs && setting.sets_all_policies()) {
                 config.scenario.script.retain(|Step { input, .. }| !is_replaced(input));
             }
         }
@@ -251,7 +254,7 @@ pub(super) fn check_seeds(seeds: u32) -> Result<(), Refused> {
     if SEEDS.contains(&seeds) {
         Ok(())
     } else {
-        Err(Refused::all(format!("a race has {min} to {max} seeds, not {seeds}")))
+        Err(Refused::for_race(format!("a race has {min} to {max} seeds, not {seeds}")))
     }
 }
 
@@ -294,7 +297,8 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     let mut combinations = vec![Vec::new()];
     for axis in axes {
         let extend = |overrides: &Vec<(String, String)>| {
-            let with_value = |value: &String| overrides.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect();
+            let with_value =
+                |value: &String| overrides.iter().cloned().chain([(axis.path.clone(), value.clone())]).collect();
             axis.values.iter().map(with_value).collect::<Vec<_>>()
         };
         combinations = combinations.iter().flat_map(extend).collect();
@@ -305,7 +309,7 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
             ));
         }
     }
-    Ok(combinations.into_iter().map(named).collect())
+    Ok(combinations.into_iter().map(named_setting).collect())
 }
 
 /// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes nothing.
@@ -314,7 +318,7 @@ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
 /// Returns an error if a path or value is missing. The message describes the expected form.
 pub fn setting(text: &str) -> Result<Setting, String> {
     if text.trim() == AS_IS {
-        return Ok(named(Vec::new()));
+        return Ok(named_setting(Vec::new()));
     }
     let pair = |part: String| match part.split_once('=') {
         Some((path, value)) if !path.trim().is_empty() && !value.trim().is_empty() => {
@@ -322,12 +326,13 @@ pub fn setting(text: &str) -> Result<Setting, String> {
         }
         _ => Err(format!("expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}")),
     };
-    Ok(named(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
+    Ok(named_setting(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
 
 /// Returns a setting for each lane's policies, as stored in a link. Each is named after the policies that differ between lanes.
 pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
-    let serialized: Vec<Value> = lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
+    let serialized: Vec<Value> =
+        lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
     let differs = |key: &&&str| serialized.iter().any(|policies| policies.get(**key) != serialized[0].get(**key));
     let differing_keys: Vec<&str> = POLICIES.iter().filter(differs).copied().collect();
     let names = |omit_params: bool| {
@@ -337,8 +342,14 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
             Value::Object(fields) if omit_params && fields.len() == 1 => fields.keys().cloned().collect(),
             value => value.to_string(),
         };
-        let describe_policy = |policies: &Value, key: &str| policies.get(key).map_or_else(|| "default".to_owned(), value);
-        let name = |policies| named(differing_keys.iter().map(|key| ((*key).to_owned(), describe_policy(policies, key))).collect()).name;
+        let describe_policy =
+            |policies: &Value, key: &str| policies.get(key).map_or_else(|| "default".to_owned(), value);
+        let name = |policies| {
+            named_setting(
+                differing_keys.iter().map(|key| ((*key).to_owned(), describe_policy(policies, key))).collect(),
+            )
+            .name
+        };
         serialized.iter().map(name).collect::<Vec<String>>()
     };
     let is_unique = |names: &[String], name: &String| names.iter().filter(|other| *other == name).count() == 1;
@@ -360,7 +371,7 @@ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) ->
     let mut settings = of_policies(lanes);
     let have_equal_policies = lanes.iter().all(|lane| *lane == lanes[0]);
     for (setting, extra_overrides) in settings.iter_mut().zip(extra_overrides) {
-        let extra = named(extra_overrides.clone());
+        let extra = named_setting(extra_overrides.clone());
         if have_equal_policies {
             setting.name = extra.name;
         } else if !extra_overrides.is_empty() {
@@ -386,10 +397,10 @@ pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
 const AS_IS: &str = "as-is";
 
 /// Creates a setting from `overrides`, expanding their paths and deriving a name from them.
-/*>>named_setting*/ fn named(overrides: Vec<(String, String)>) -> Setting {
+fn named_setting(overrides: Vec<(String, String)>) -> Setting {
     let name = |(path, value): &(String, String)| {
         let value: String = value.chars().filter(|c| !"{}\"'".contains(*c)).collect();
-        if PLAIN.contains(&path.strip_prefix("policies.").unwrap_or(path)) {
+        if NAMED_BY_VALUE.contains(&path.strip_prefix("policies.").unwrap_or(path)) {
             value
         } else {
             format!("{}={value}", path.rsplit('.').next().unwrap_or(path))

@@ -120,7 +120,7 @@ pub fn loads(text: &str) -> Result<Vec<f64>, String> {
     let number = |text: &str| text.trim().parse::<f64>().map_err(|_| syntax_error());
     let Some((low, high)) = text.split_once("..") else {
         let rhos = text.split(',').map(number).collect::<Result<Vec<_>, _>>()?;
-        return check(rhos).map_err(|refused| refused.problem.message);
+        return check_loads(rhos).map_err(|refused| refused.problem.message);
     };
     let (high, count) = match high.split_once('/') {
         Some((high, count)) => (high, count.trim().parse::<usize>().map_err(|_| syntax_error())?),
@@ -140,18 +140,18 @@ pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, Stri
     let load_at = |index: usize| low + (high - low) * index as f64 / (count - 1) as f64;
     // Four decimals are precise enough for a load, and stay readable.
     let rounded = |rho: f64| (rho * 1e4 + 0.5) as u64 as f64 / 1e4;
-    check((0..count).map(load_at).map(rounded).collect()).map_err(|refused| refused.problem.message)
+    check_loads((0..count).map(load_at).map(rounded).collect()).map_err(|refused| refused.problem.message)
 }
 
-/*>>check_loads*/ fn check(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
+fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
     let low = LOADS.start();
     let high = LOADS.end();
     if rhos.is_empty() || rhos.len() > POINTS_MAX {
-        Err(Refused::all(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
+        Err(Refused::for_race(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
     } else if !rhos.iter().all(|rho| LOADS.contains(rho)) {
-        Err(Refused::all(format!("loads lie between {low} and {high}, and are best below 1")))
+        Err(Refused::for_race(format!("loads lie between {low} and {high}, and are best below 1")))
     } else if !rhos.is_sorted_by(|a, b| a < b) {
-        Err(Refused::all("loads go up, each once"))
+        Err(Refused::for_race("loads go up, each once"))
     } else {
         Ok(rhos)
     }
@@ -174,10 +174,10 @@ impl Sweep {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
         let base_load = load(&lanes[0].config.scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
-        let rhos = check(rhos)?;
+        let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
-        let world = Some(world(&lanes, base_load, &rhos, seeds, 0)?);
+        let world = Some(create_world(&lanes, base_load, &rhos, seeds, 0)?);
         Ok(Self { lanes, base_load, rhos, curves, run: 0, world })
     }
 
@@ -192,7 +192,8 @@ impl Sweep {
             self.record_outcome(outcome);
             let Self { lanes, base_load, rhos, curves, run, .. } = self;
             let has_more_runs = *run < rhos.len() * curves.seeds as usize * lanes.len();
-            self.world = has_more_runs.then(|| world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
+            self.world =
+                has_more_runs.then(|| create_world(lanes, *base_load, rhos, curves.seeds, *run)).transpose()?;
         }
         Ok(self.world.is_none())
     }
@@ -208,7 +209,7 @@ impl Sweep {
         let rhos = &self.rhos;
         let seeds = self.curves.seeds;
         let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
-            let mut world = world(lanes, base_load, rhos, seeds, run)?;
+            let mut world = create_world(lanes, base_load, rhos, seeds, run)?;
             while !world.run_some(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
                 on_progress(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
             }
@@ -252,13 +253,13 @@ impl Sweep {
 }
 
 /// Creates the world for the run with index `run`. `base_load` is the first lane's load before scaling.
-/*>>create_world*/ fn world(lanes: &[LaneConfig], base_load: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
+fn create_world(lanes: &[LaneConfig], base_load: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
     let lane = &lanes[run % lanes.len()];
     let run = run / lanes.len();
     let seed = run % seeds as usize;
     let rho = rhos[run / seeds as usize];
     let at_rho = |problem: Problem| {
-        Refused::of(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
+        Refused::for_lane(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
     };
     let mut scenario = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;
     scenario.seed = scenario.seed.wrapping_add(seed as u64);
@@ -266,7 +267,7 @@ impl Sweep {
 }
 
 fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
-    world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
+    world.check_scripts().map_err(|problem| Refused::for_lane(lane, problem))?;
     let metrics = world.metrics();
     let tally = world.tally();
     let if_completed = |value: f64| (metrics.all.tasks > 0).then_some(value);
@@ -282,7 +283,7 @@ impl Point {
     }
 
     /// Returns the lanes that may win, with `None` for those that have a shortfall or [`Gaps`].
-    /*>>eligible_lanes*/ fn rivals(&self) -> Vec<Option<&Cell>> {
+    fn eligible_lanes(&self) -> Vec<Option<&Cell>> {
         let means: Vec<_> = self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
         let lanes = self.lanes.iter().zip(self.shortfalls()).zip(Gaps::by_setting("turnaround_mean", &means));
         lanes.map(|((cell, shortfall), gaps)| (shortfall.is_none() && gaps.is_empty()).then_some(cell)).collect()
@@ -292,13 +293,18 @@ impl Point {
 impl Cell {
     /// Returns the mean of `measure` over the seeds, or `None` if no task was completed.
     pub fn estimate(&self, measure: Measure) -> Option<Estimate> {
-        Estimate::of(&self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>())
+        Estimate::from_values(&self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>())
     }
 
     /// Returns the mean of this lane's `measure` minus that of `other`, paired by seed.
-    /*>>paired_difference*/ pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
+    pub fn paired_difference(&self, other: &Self, measure: Measure) -> Option<Estimate> {
         let pairs = self.runs[measure as usize].iter().zip(&other.runs[measure as usize]);
-        Estimate::of(&pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>())
+        Estimate::from_values(&pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>())
+    }
+
+    /// The older name of [`Self::paired_difference`].
+    pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
+        self.paired_difference(other, measure)
     }
 }
 
@@ -306,7 +312,8 @@ impl Curves {
     /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is `None` if no eligible lane completed a task.
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let best_lanes = |point: &Point| {
-            let values: Vec<_> = point.rivals().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
+            let values: Vec<_> =
+                point.eligible_lanes().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
             let min = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
             (0..values.len()).filter(|lane| values[*lane] == Some(min)).collect::<Vec<_>>()
         };
@@ -326,9 +333,9 @@ impl Curves {
     /// Returns the winner at each load where it is significantly better than every other lane. A single seed cannot show significance, so then all winners count.
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_significant = |point: &Point, winner: usize| {
-            let others = point.rivals().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
-            let mut differences = others.filter_map(|(_, lane)| lane?.less(&point.lanes[winner], measure));
-            self.seeds == 1 || differences.all(|difference| difference.is_clear())
+            let others = point.eligible_lanes().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
+            let mut differences = others.filter_map(|(_, lane)| lane?.paired_difference(&point.lanes[winner], measure));
+            self.seeds == 1 || differences.all(|difference| difference.is_significant())
         };
         let winners = self.points.iter().zip(self.winners(measure));
         winners.map(|(point, winner)| winner.filter(|winner| is_significant(point, *winner))).collect()
@@ -356,7 +363,7 @@ impl Curves {
                 return Some(Crossing { rho: after.rho, between: [before.rho, after.rho], from, to, clear: true });
             }
             // The new winner's value minus the old winner's, which falls from at least 0 to below 0.
-            let gap_at = |point: &Point| point.lanes[to].less(&point.lanes[from], measure);
+            let gap_at = |point: &Point| point.lanes[to].paired_difference(&point.lanes[from], measure);
             let gap_before = gap_at(before)?;
             let gap_after = gap_at(after)?;
             if from == to || gap_before.mean < 0.0 || gap_after.mean >= 0.0 {
@@ -368,7 +375,7 @@ impl Curves {
                 between: [before.rho, after.rho],
                 from,
                 to,
-                clear: gap_before.is_clear() && gap_after.is_clear(),
+                clear: gap_before.is_significant() && gap_after.is_significant(),
             })
         };
         pairs.filter_map(crossing).collect()

@@ -69,7 +69,7 @@ impl Table {
     pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len()).map(|metric| Estimate::of(&values(outcomes, index, metric))).collect(),
+            figures: (0..FIGURES.len()).map(|metric| Estimate::from_values(&values(outcomes, index, metric))).collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
@@ -79,10 +79,12 @@ impl Table {
         let shortfalls = table.shortfalls();
         for (index, metric) in FIGURES.iter().enumerate() {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
-            let by_seed = |lane: usize| outcomes.iter().map(|outcome| outcome.figures[lane][index]).collect();
+            let by_seed = |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
             let gaps = Gaps::by_setting(metric.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
-            let may_win =
-                gaps.iter().zip(&shortfalls).map(|(gaps, shortfall)| gaps.is_empty() && !metric.bars(*shortfall));
+            let may_win = gaps
+                .iter()
+                .zip(&shortfalls)
+                .map(|(gaps, shortfall)| gaps.is_empty() && !metric.disqualifies(*shortfall));
             for (row, is_best) in table.lanes.iter_mut().zip(metric.best_among(&estimates, may_win)) {
                 row.best.push(is_best);
             }
@@ -100,17 +102,17 @@ impl Table {
 
 /// Returns a lane's values of the metric at `index`, from the seeds in which it has one.
 pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
-    outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect()
+    outcomes.iter().filter_map(|outcome| outcome.metrics[lane][index]).collect()
 }
 
 fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
     let sums = || outcomes.iter().map(|outcome| outcome.paired_totals[lane]);
-    let tasks = |sum: &super::pairs::PairedTotals| sum.faster + sum.alike + sum.slower;
+    let tasks = |sum: &super::pairs::PairedTotals| sum.faster + sum.equal + sum.slower;
     let means = sums().filter(|sum| tasks(sum) > 0).map(|sum| sum.difference as f64 / tasks(&sum) as f64 / 1e6);
     Some(Paired {
-        difference: Estimate::of(&means.collect::<Vec<_>>())?,
+        difference: Estimate::from_values(&means.collect::<Vec<_>>())?,
         faster: sums().map(|sum| sum.faster).sum(),
-        alike: sums().map(|sum| sum.alike).sum(),
+        alike: sums().map(|sum| sum.equal).sum(),
         slower: sums().map(|sum| sum.slower).sum(),
     })
 }

@@ -16,7 +16,7 @@ const MARGIN: f64 = 0.25;
 /// The maximum ratio between the numbers of tasks that two queueing orders leave waiting, for the same amount of work.
 const ORDER_FACTOR: f64 = 10.0;
 /// The number of equal segments that a run is divided into. It is stalled if nothing was completed in the last one.
-/*>>STALL_SEGMENTS*/ const PARTS: usize = 10;
+const STALL_SEGMENTS: usize = 10;
 
 /// The work counts of a run, in requests if it has clients and otherwise in tasks. Counts over several seeds are means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -36,12 +36,17 @@ pub struct Work {
 
 impl Work {
     /// Returns the work counts of the run at the time of `view`.
-    /*>>from_view*/ pub fn of(view: &View) -> Self {
+    pub fn from_view(view: &View) -> Self {
         if view.over {
             Self::at_end(&view.metrics, &view.tally, Some(view.until))
         } else {
             Self::so_far(&view.metrics, &view.tally)
         }
+    }
+
+    /// The older name of [`Self::from_view`].
+    pub fn of(view: &View) -> Self {
+        Self::from_view(view)
     }
 
     /// Creates the counts from an array in the order of [`Work::numbers`].
@@ -77,7 +82,7 @@ impl Work {
             let answers = clients.trend.lines.last().map_or(&[][..], Vec::as_slice);
             clients.calm < 1.0
                 && clients.outage > 0.0
-                && answers.iter().rev().take(answers.len().div_ceil(PARTS)).all(|answered| *answered == 0.0)
+                && answers.iter().rev().take(answers.len().div_ceil(STALL_SEGMENTS)).all(|answered| *answered == 0.0)
         });
         match (is_stalled(metrics) || is_unanswered, tally.completed > 0, tally.running > 0) {
             // The first task of a run may simply be long.
@@ -100,8 +105,10 @@ impl Work {
     /// Returns the work counts with all pending work counted as in flight.
     fn all_in_flight(metrics: &Metrics, tally: &Tally) -> Self {
         let [offered, done, pending] = match metrics.clients() {
-            Some(clients) => [clients.requests, clients.answered, clients.requests.saturating_sub(clients.answered + clients.failed)],
-            None => tasks(metrics, tally),
+            Some(clients) => {
+                [clients.requests, clients.answered, clients.requests.saturating_sub(clients.answered + clients.failed)]
+            }
+            None => task_counts(metrics, tally),
         };
         let undone = offered.saturating_sub(done);
         Self::new([offered as f64, undone as f64, pending.min(undone) as f64, 0.0, metrics.utilisation])
@@ -125,7 +132,7 @@ pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
 }
 
 /// Returns the numbers of offered, completed and pending tasks.
-/*>>task_counts*/ fn tasks(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
+fn task_counts(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
     let mut offered = tally.arrived;
     let mut pending = tally.submitting + tally.waiting + tally.running;
     if let Some(batch) = &metrics.batch {
@@ -153,5 +160,6 @@ fn is_stalled(metrics: &Metrics) -> bool {
         **completed == 0 && (*age == 0 || **waiting + **running > 0.0)
     };
     let quiet = buckets.rev().enumerate().take_while(is_quiet).count().saturating_sub(1);
-    quiet * PARTS >= series.completed.len() && quiet as f64 * series.width.as_secs_f64() > metrics.all.turnaround.max
+    quiet * STALL_SEGMENTS >= series.completed.len()
+        && quiet as f64 * series.width.as_secs_f64() > metrics.all.turnaround.max
 }

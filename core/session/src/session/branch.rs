@@ -43,7 +43,7 @@ impl Snapshot {
 pub(super) struct Branch {
     pub id: BranchId,
     /// A number that changes whenever the trace changes other than by appending.
-    /*>>revision*/ pub edition: u64,
+    pub revision: u64,
     pub name: Option<Rc<str>>,
     pub parent: Option<(BranchId, Time)>,
     /// The user's inputs. Invariant: their times ascend.
@@ -53,7 +53,7 @@ pub(super) struct Branch {
     checkpoints: Vec<Rc<Checkpoint>>,
     spacing: u64,
     /// The furthest time that has been simulated.
-    /*>>simulated_until*/ known_until: Time,
+    simulated_until: Time,
 }
 
 struct Checkpoint {
@@ -93,18 +93,22 @@ impl Sink for Recorder<'_> {
 impl Branch {
     pub fn new(id: BranchId, revision: u64, start: Snapshot, events_max: usize) -> Self {
         let first_unseen_seq = start.world.next_seq();
-        let record =
-            Record { trace: Trace::new(events_max), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
+        let record = Record {
+            trace: Trace::new(events_max),
+            spans: Spans::default(),
+            marks: Marks::default(),
+            first_unseen_seq,
+        };
         Self {
             id,
-            edition: revision,
+            revision,
             name: None,
             parent: None,
             inputs: Vec::new(),
             record,
             checkpoints: vec![Rc::new(Checkpoint { snapshot: start, input_count: 0 })],
             spacing: FIRST_SPACING,
-            known_until: Time::ZERO,
+            simulated_until: Time::ZERO,
         }
     }
 
@@ -117,12 +121,13 @@ impl Branch {
     pub fn with_inputs(&self, id: BranchId, revision: u64, inputs: Vec<Step>, until: Time) -> (Self, Snapshot) {
         let shared = self.common_prefix_len(&inputs);
         let first_differing = self.inputs.get(shared).into_iter().chain(inputs.get(shared));
-        let until = first_differing.map(|step| Time(step.at.0 - 1)).fold(until.min(self.known_until), Time::min);
-        let is_past = |checkpoint: &&Rc<Checkpoint>| checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until;
+        let until = first_differing.map(|step| Time(step.at.0 - 1)).fold(until.min(self.simulated_until), Time::min);
+        let is_past =
+            |checkpoint: &&Rc<Checkpoint>| checkpoint.input_count <= shared && checkpoint.snapshot.world.now() <= until;
         let checkpoints = self.checkpoints.iter().filter(is_past).cloned().collect();
         let parent = Some((self.id, until));
         let mut branch =
-            Self { id, edition: revision, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
+            Self { id, revision, parent, inputs, checkpoints, record: self.record.clone(), ..self.empty_copy() };
         let mut snapshot = branch.restore_checkpoint(|_| true);
         branch.advance(&mut snapshot, until, u64::MAX);
         let next = snapshot.world.next_seq();
@@ -130,7 +135,7 @@ impl Branch {
         branch.record.marks.truncate(next);
         branch.record.spans = Spans::before_event(&branch.record.trace, &self.record.spans, next);
         branch.record.first_unseen_seq = next;
-        branch.known_until = until;
+        branch.simulated_until = until;
         (branch, snapshot)
     }
 
@@ -144,7 +149,7 @@ impl Branch {
     pub fn apply_input(&mut self, snapshot: &mut Snapshot, step: Step) -> Seq {
         let at = step.at;
         self.inputs.push(step);
-        if snapshot.world.is_lull() {
+        if snapshot.world.is_idle() {
             // An idle world skips its heartbeats. Now that an input follows, replay them from a checkpoint.
             *snapshot = self.restore_checkpoint(|snapshot| snapshot.world.now() < at);
         }
@@ -156,7 +161,7 @@ impl Branch {
 
     /// Simulates the branch again up to `to`, taking at most `steps` steps.
     pub fn simulate_until(&mut self, to: Time, steps: u64) {
-        if self.known_until < to {
+        if self.simulated_until < to {
             let mut snapshot = self.restore_checkpoint(|_| true);
             self.advance(&mut snapshot, to, steps);
         }
@@ -165,8 +170,12 @@ impl Branch {
     /// Returns a copy of this branch that starts at `snapshot` and has no earlier history.
     pub fn beginning_at(&self, snapshot: &Snapshot, events_max: usize) -> Self {
         let first_unseen_seq = snapshot.world.next_seq();
-        let record =
-            Record { trace: Trace::new(events_max), spans: Spans::default(), marks: Marks::default(), first_unseen_seq };
+        let record = Record {
+            trace: Trace::new(events_max),
+            spans: Spans::default(),
+            marks: Marks::default(),
+            first_unseen_seq,
+        };
         let input_count = snapshot.world.scheduled();
         let checkpoints = vec![Rc::new(Checkpoint { snapshot: snapshot.clone(), input_count })];
         // The huge spacing prevents further checkpoints, since this copy is never rewound.
@@ -180,14 +189,14 @@ impl Branch {
         let record = Record { trace: Trace::new(1), spans, marks, first_unseen_seq: Seq(0) };
         Self {
             id: self.id,
-            edition: self.edition,
+            revision: self.revision,
             name: self.name.clone(),
             parent: self.parent,
             inputs: Vec::new(),
             record,
             checkpoints: Vec::new(),
             spacing: self.spacing,
-            known_until: self.known_until,
+            simulated_until: self.simulated_until,
         }
     }
 
@@ -208,8 +217,8 @@ impl Branch {
         self.record.first_unseen_seq
     }
 
-    /*>>simulated_until*/ pub fn known_until(&self) -> Time {
-        self.known_until
+    pub fn simulated_until(&self) -> Time {
+        self.simulated_until
     }
 
     /// Returns a copy of the latest checkpoint that satisfies `is_early_enough`, falling back to the start of the run.
@@ -268,8 +277,9 @@ impl Branch {
 
     /// Reconstructs the state of this branch at a previously visited `position`.
     pub fn snapshot_at(&mut self, position: Position) -> Snapshot {
-        let mut snapshot =
-            self.restore_checkpoint(|snapshot| snapshot.world.steps() <= position.steps && snapshot.world.now() <= position.now);
+        let mut snapshot = self.restore_checkpoint(|snapshot| {
+            snapshot.world.steps() <= position.steps && snapshot.world.now() <= position.now
+        });
         while snapshot.world.steps() < position.steps && self.step(&mut snapshot) {}
         if snapshot.world.now() < position.now {
             self.advance(&mut snapshot, position.now, u64::MAX);
@@ -322,16 +332,17 @@ impl Branch {
 
     /// Updates the furthest simulated time, and stores `snapshot` as a checkpoint if one is due.
     fn record_progress(&mut self, snapshot: &Snapshot) {
-        self.known_until = self.known_until.max(snapshot.world.now());
+        self.simulated_until = self.simulated_until.max(snapshot.world.now());
         let steps = snapshot.world.steps();
         let last = self.checkpoints.last().map_or(0, |checkpoint| checkpoint.snapshot.world.steps());
         // Never checkpoint an idle world: whether it continues depends on later inputs.
-        if steps < last + self.spacing || snapshot.world.is_lull() {
+        if steps < last + self.spacing || snapshot.world.is_idle() {
             return;
         }
         let checkpoint = Checkpoint { snapshot: snapshot.clone(), input_count: snapshot.world.scheduled() };
         self.checkpoints.push(Rc::new(checkpoint));
-        let max_checkpoints = (CHECKPOINT_BYTES / snapshot.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
+        let max_checkpoints =
+            (CHECKPOINT_BYTES / snapshot.world.size_bytes().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);
         if self.checkpoints.len() > max_checkpoints {
             self.spacing *= 2;
             let mut count = 0;

@@ -38,10 +38,10 @@ impl Contrast {
     }
 }
 
-/*>>MetricGetter*/ type Read = fn(&View) -> f64;
+type MetricGetter = fn(&View) -> f64;
 
 /// The compared metrics, in the order in which they are reported.
-const METRICS: [(&str, Read); 15] = [
+const METRICS: [(&str, MetricGetter); 15] = [
     ("control.term", |view| view.control_tally.term as f64),
     ("control.offices", |view| view.control_tally.offices as f64),
     ("control.entries", |view| view.control_tally.entries as f64),
@@ -73,11 +73,13 @@ pub fn contrast(left: &View, right: &View) -> Contrast {
     };
     let left_locations = task_locations(left);
     let right_locations = task_locations(right);
-    let mut tasks: Vec<_> = left_locations.iter().filter(|(task, location)| right_locations.get(task) != Some(location)).collect();
+    let mut tasks: Vec<_> =
+        left_locations.iter().filter(|(task, location)| right_locations.get(task) != Some(location)).collect();
     tasks.extend(right_locations.iter().filter(|(task, _)| !left_locations.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.order_by(Ord::cmp);
-    let metrics = METRICS.iter().map(|(metric, value)| Differs { figure: metric, here: value(left), there: value(right) });
+    let metrics =
+        METRICS.iter().map(|(metric, value)| Differs { figure: metric, here: value(left), there: value(right) });
     Contrast {
         workers: (0..workers).filter(worker_differs).map(|index| NodeId(index as u16)).collect(),
         control: (0..control).filter(control_differs).map(|index| ReplicaId(index as u8)).collect(),

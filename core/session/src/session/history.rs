@@ -73,7 +73,7 @@ pub(super) struct BranchSpec {
     pub name: Option<Rc<str>>,
     pub parent: Option<(BranchId, Time)>,
     pub inputs: Vec<Step>,
-    /*>>simulated_until*/ pub known_until: Time,
+    pub simulated_until: Time,
 }
 
 /// A position in a branch, as a step count and a simulated time.
@@ -132,7 +132,7 @@ impl Session {
             name: branch.name.clone(),
             parent: branch.parent,
             inputs: branch.inputs.clone(),
-            known_until: branch.known_until(),
+            simulated_until: branch.simulated_until(),
         };
         SessionSpec {
             run: self.run,
@@ -164,7 +164,7 @@ impl Session {
             };
             branch.name.clone_from(&branch_spec.name);
             branch.parent = branch_spec.parent;
-            branch.simulate_until(branch_spec.known_until, REPLAY_STEPS_MAX);
+            branch.simulate_until(branch_spec.simulated_until, REPLAY_STEPS_MAX);
             self.branches.push(branch);
         }
         for (run, branch) in available {
@@ -179,7 +179,7 @@ impl Session {
     fn rebuild_branch(&mut self, branch_spec: &BranchSpec, available: &[(u32, Branch)]) -> Branch {
         let same_run = available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
         let nearest = same_run.chain(&self.branches).max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
-        let revision = self.next.edition();
+        let revision = self.next.next_revision();
         match nearest {
             Some(nearest) => nearest.with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER).0,
             None => {

@@ -10,8 +10,13 @@ impl Session {
     }
 
     /// Returns the compared branch's world at the current time.
-    /*>>compared_world*/ pub fn beside_world(&self) -> Option<&World> {
+    pub fn compared_world(&self) -> Option<&World> {
         self.comparison.as_ref().map(|comparison| &comparison.snapshot.world)
+    }
+
+    /// The older name of [`Self::compared_world`].
+    pub fn beside_world(&self) -> Option<&World> {
+        self.compared_world()
     }
 }
 

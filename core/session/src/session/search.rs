@@ -43,7 +43,7 @@ impl Side {
 
 impl BranchPointSearch {
     pub fn between(current: &Branch, compared: &Branch) -> Self {
-        let revisions = [current, compared].map(|branch| (branch.edition, branch.inputs.len()));
+        let revisions = [current, compared].map(|branch| (branch.revision, branch.inputs.len()));
         let shared = current.common_prefix_len(&compared.inputs);
         let first = [current, compared].map(|branch| branch.inputs.get(shared).cloned());
         let at = first.iter().flatten().map(|step| step.at).min();
@@ -53,7 +53,8 @@ impl BranchPointSearch {
         };
         let is_past = |snapshot: &Snapshot| snapshot.world.now() < at && snapshot.world.scheduled() <= shared;
         let [current_start, compared_start] = [current, compared].map(|branch| branch.restore_checkpoint(is_past));
-        let start = if current_start.world.steps() < compared_start.world.steps() { compared_start } else { current_start };
+        let start =
+            if current_start.world.steps() < compared_start.world.steps() { compared_start } else { current_start };
         let next_seq = start.world.next_seq();
         let side = |branch: &Branch| Side { branch: branch.beginning_at(&start, EVENTS_MAX), snapshot: start.clone() };
         Self {
@@ -67,10 +68,10 @@ impl BranchPointSearch {
 
     /// Searches as far as both branches have been simulated. Restarts if either branch has changed.
     pub fn advance(&mut self, current: &Branch, compared: &Branch) {
-        if self.revisions != [current, compared].map(|branch| (branch.edition, branch.inputs.len())) {
+        if self.revisions != [current, compared].map(|branch| (branch.revision, branch.inputs.len())) {
             *self = Self::between(current, compared);
         }
-        let until = current.known_until().min(compared.known_until());
+        let until = current.simulated_until().min(compared.simulated_until());
         let Some(sides) = &mut self.sides else { return };
         loop {
             let mut events = [0, 1].map(|side| sides[side].event(self.next_seq, until));
@@ -81,7 +82,7 @@ impl BranchPointSearch {
                 // One branch may reach this sequence number only at a later time.
                 for (index, branch) in [current, compared].into_iter().enumerate() {
                     if events[index].is_none() {
-                        events[index] = sides[index].event(self.next_seq, branch.known_until());
+                        events[index] = sides[index].event(self.next_seq, branch.simulated_until());
                     }
                 }
                 let at = events.iter().flatten().map(|event| event.at).min().unwrap_or_default();

@@ -44,8 +44,13 @@ pub struct SharedBranch {
 
 impl Tree {
     /// Creates a tree with a single branch that has `inputs`.
-    /*>>single_branch*/ pub fn lone(inputs: Vec<Step>) -> Self {
+    pub fn single_branch(inputs: Vec<Step>) -> Self {
         Self { branches: vec![SharedBranch { inputs, ..SharedBranch::default() }], present: 0, beside: None }
+    }
+
+    /// The older name of [`Self::single_branch`].
+    pub fn lone(inputs: Vec<Step>) -> Self {
+        Self::single_branch(inputs)
     }
 }
 
@@ -125,10 +130,10 @@ impl Session {
         let branches = self.branches.iter().map(|branch| SharedBranch {
             name: branch.name.as_deref().map(str::to_owned),
             parent: branch.parent.map(|(parent, at)| (index_of(parent), at)),
-            known_until: if is_single_branch { Time::ZERO } else { branch.known_until() },
+            known_until: if is_single_branch { Time::ZERO } else { branch.simulated_until() },
             inputs: branch.inputs.clone(),
         });
-        Tree { branches: branches.collect(), present: self.current, beside: self.beside().map(index_of) }
+        Tree { branches: branches.collect(), present: self.current, beside: self.compared_branch().map(index_of) }
     }
 
     /// Creates a session at the start of `scenario`, with the user's `inputs` scheduled.
@@ -136,7 +141,7 @@ impl Session {
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn with_inputs(scenario: Scenario, inputs: Vec<Step>) -> Result<Self, Problem> {
-        Self::with_tree(scenario, Tree::lone(inputs), Time::ZERO)
+        Self::with_tree(scenario, Tree::single_branch(inputs), Time::ZERO)
     }
 
     /// Recreates a shared run: a session with the branches of `tree`, at time `at` of the current branch.
@@ -164,7 +169,7 @@ impl Session {
                 name: branch.name.map(Rc::from),
                 parent: branch.parent.map(|(parent, at)| (id(parent), at)),
                 inputs: branch.inputs,
-                known_until: branch.known_until,
+                simulated_until: branch.known_until,
             }
         });
         let branches = branches.collect::<Vec<_>>();
@@ -187,7 +192,7 @@ impl Session {
     }
 
     /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This run must have been simulated as far as the shared one.
-    /*>>find_divergence*/ pub fn departure(&self, shared: &[Mark]) -> Departure {
+    pub fn find_divergence(&self, shared: &[Mark]) -> Departure {
         let local_marks = self.branches[self.current].marks();
         let mut divergence = Departure { equal: 0, by: None, until: None };
         for mark in shared {
@@ -203,5 +208,10 @@ impl Session {
         let last = divergence.equal.checked_sub(1).and_then(|last| self.trace().since(Seq(last)).next());
         divergence.until = last.filter(|event| event.seq.0 + 1 == divergence.equal).map(|event| event.at);
         divergence
+    }
+
+    /// The older name of [`Self::find_divergence`].
+    pub fn departure(&self, shared: &[Mark]) -> Departure {
+        self.find_divergence(shared)
     }
 }

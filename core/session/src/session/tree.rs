@@ -82,7 +82,7 @@ impl Session {
             id: branch.id,
             name: branch.name.clone(),
             parent: branch.parent,
-            known_until: branch.known_until(),
+            known_until: branch.simulated_until(),
             inputs: branch.inputs.clone(),
         };
         self.branches.iter().map(view).collect()
@@ -98,7 +98,7 @@ impl Session {
         let previous = self.branch();
         self.switch_to_index(index);
         // Switching to the compared branch swaps the two sides of the comparison.
-        if self.beside() == Some(branch) {
+        if self.compared_branch() == Some(branch) {
             self.compare(Some(previous));
         }
     }
@@ -108,7 +108,7 @@ impl Session {
     /// # Errors
     /// Returns an error if the branch does not exist, or if the name is longer than [`NAME_MAX`].
     pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
-        let index = self.index_of(branch).ok_or_else(|| unknown(branch))?;
+        let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let name = name.trim();
         if name.chars().count() > NAME_MAX {
             return Err(Rejected(format!("a branch's name has at most {NAME_MAX} characters")));
@@ -126,7 +126,7 @@ impl Session {
     /// # Errors
     /// Returns an error if the branch does not exist or is the root.
     pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
-        let index = self.index_of(branch).ok_or_else(|| unknown(branch))?;
+        let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let Some((parent, _)) = self.branches[index].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
         };
@@ -134,7 +134,7 @@ impl Session {
         if index == self.current {
             self.switch_to_index(self.index_of(parent).unwrap_or(0));
         }
-        if self.beside() == Some(branch) || self.beside() == Some(self.branch()) {
+        if self.compared_branch() == Some(branch) || self.compared_branch() == Some(self.branch()) {
             self.compare(None);
         }
         self.remove(index);
@@ -157,7 +157,7 @@ impl Session {
         let snapshot = Snapshot::start(&config)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first = Branch::new(BranchId(0), self.next.edition(), snapshot.clone(), self.events_max);
+        let first = Branch::new(BranchId(0), self.next.next_revision(), snapshot.clone(), self.events_max);
         let old = std::mem::replace(&mut self.branches, vec![first]);
         self.history.keep_for_undo(self.run, old);
         self.run = self.next.run;
@@ -175,7 +175,7 @@ impl Session {
 
     /// Switches to the branch at `index`.
     fn switch_to_index(&mut self, index: usize) {
-        let to = self.now().min(self.branches[index].known_until());
+        let to = self.now().min(self.branches[index].simulated_until());
         self.current = index;
         self.snapshot = self.branches[index].restore_checkpoint(|snapshot| snapshot.world.now() <= to);
         self.seek(to);
@@ -194,7 +194,7 @@ impl Session {
         }
         let id = BranchId(self.next.branch);
         self.next.branch += 1;
-        let revision = self.next.edition();
+        let revision = self.next.next_revision();
         let (branch, snapshot) = self.branches[self.current].fork(id, revision, self.now());
         self.snapshot = snapshot;
         self.branches.push(branch);
@@ -203,7 +203,7 @@ impl Session {
 
     /// Removes the oldest branch that is not the root, current or compared branch.
     fn evict_branch(&mut self) {
-        let protected = [Some(self.branch()), self.beside()];
+        let protected = [Some(self.branch()), self.compared_branch()];
         let index = self.branches.iter().skip(1).position(|branch| !protected.contains(&Some(branch.id)));
         if let Some(index) = index {
             self.remove(index + 1);
@@ -224,6 +224,6 @@ impl Session {
     }
 }
 
-/*>>unknown_branch_error*/ fn unknown(branch: BranchId) -> Rejected {
+fn unknown_branch_error(branch: BranchId) -> Rejected {
     Rejected(format!("there is no branch {}", branch.0))
 }

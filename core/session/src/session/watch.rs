@@ -89,17 +89,18 @@ impl Session {
             return None;
         }
         let step_events = || self.trace().since(first).take_while(move |event| event.seq < next);
-        let categories = step_events().map(EventCategories::of).fold(EventCategories::default(), EventCategories::and);
+        let categories =
+            step_events().map(EventCategories::from_event).fold(EventCategories::default(), EventCategories::and);
         let mut hit = None;
         for (index, condition) in watch.conditions.iter_mut().enumerate() {
             let holds = condition.predicate.holds(&self.snapshot.world, categories);
             // A predicate on events triggers at every occurrence. A predicate on state triggers only when it becomes true.
-            let triggers = holds && (!condition.held || condition.predicate.happening().is_some());
+            let triggers = holds && (!condition.held || condition.predicate.event_category().is_some());
             condition.held = holds;
             if triggers && hit.is_none() {
-                let kind = condition.predicate.happening();
+                let kind = condition.predicate.event_category();
                 let is_relevant = |event: &&Event| match kind {
-                    Some(kind) => kind.is(event),
+                    Some(kind) => kind.matches(event),
                     None => !matches!(event.kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. }),
                 };
                 let event = step_events().filter(is_relevant).last().map_or(Seq(next.0 - 1), |event| event.seq);
@@ -135,7 +136,7 @@ impl Session {
     /// Returns the next already simulated event of category `kind` after the current position.
     pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.snapshot.world.next_seq();
-        self.trace().since(next).find(|event| event.seq >= next && kind.is(event)).map(|event| event.seq)
+        self.trace().since(next).find(|event| event.seq >= next && kind.matches(event)).map(|event| event.seq)
     }
 
     /// Returns the latest event of category `kind` that is strictly before the current time.
@@ -143,7 +144,7 @@ impl Session {
         // Skip events at the current time, which include the most recently visited event and the rest of its step.
         let next = self.snapshot.world.next_seq();
         let mut past = self.trace().iter().rev().skip_while(|event| event.seq >= next);
-        past.find(|event| kind.is(event) && event.at < self.now()).map(|event| event.seq)
+        past.find(|event| kind.matches(event) && event.at < self.now()).map(|event| event.seq)
     }
 
     /// Returns the number of old events that the trace has discarded.

@@ -26,7 +26,7 @@ struct Run {
 }
 
 impl Run {
-    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
+    fn to_end(scenario: &Scenario) -> Self {
         Self::until(scenario, Time::NEVER)
     }
 
@@ -34,12 +34,12 @@ impl Run {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         assert!(world.run_some(until, 200_000, &mut trace), "it does not end:\n{}", scenario.to_yaml());
-        assert_eq!(world.broken(), None);
+        assert_eq!(world.violation(), None);
         Self { view: world.view(), trace }
     }
 
-    /*>>metric*/ fn figure(&self, name: &str) -> f64 {
-        switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+    fn metric(&self, name: &str) -> f64 {
+        switchyard_world::expect::metric_value(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
     fn batch(&self) -> &BatchView {

@@ -1,12 +1,12 @@
 //! Tests that each built-in scenario is valid and meets its own expectations.
 
-use switchyard_scenario::{FIGURES, Scenario};
+use switchyard_scenario::{RUN_METRICS, Scenario};
 use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
 use switchyard_trace::trace::Fingerprint;
-use switchyard_world::expect::{claims, figure};
+use switchyard_world::expect::{claims, metric_value};
 use switchyard_world::world::World;
 
-/*>>run_to_end*/ fn end_of(scenario: &Scenario) -> World {
+fn run_to_end(scenario: &Scenario) -> World {
     let mut world = World::new(scenario).expect("built-in scenarios are sound");
     let until = world.until();
     world.run(until, &mut Fingerprint::default());
@@ -24,8 +24,9 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
         assert!(!parsed.expect.is_empty(), "{key} makes claims");
         assert_eq!(key_of(&parsed), Some(*key));
         assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
-        let world = end_of(&parsed);
-        let unmet: Vec<_> = claims(&parsed, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
+        let world = run_to_end(&parsed);
+        let unmet: Vec<_> =
+            claims(&parsed, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
 }
@@ -40,24 +41,26 @@ fn copy_with_an_older_summary_has_an_origin_but_no_key() {
 
 #[test]
 fn every_metric_allowed_in_expectations_has_a_value() {
-    let view = end_of(&scenario("playground").expect("it is in the table")).view();
-    let mut names: Vec<String> = FIGURES.iter().map(|name| (*name).to_owned()).collect();
+    let view = run_to_end(&scenario("playground").expect("it is in the table")).view();
+    let mut names: Vec<String> = RUN_METRICS.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
         names.extend(
             ["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"]
                 .map(|name| format!("{prefix}.{name}")),
         );
         for stat in ["response", "wait", "turnaround", "slowdown"] {
-            names.extend(["mean", "p50", "p90", "p95", "p99", "max"].map(|statistic| format!("{prefix}.{stat}.{statistic}")));
+            names.extend(
+                ["mean", "p50", "p90", "p95", "p99", "max"].map(|statistic| format!("{prefix}.{stat}.{statistic}")),
+            );
         }
     }
     names.extend(["workers.w1.utilisation".to_owned(), "workers.w1.finished".to_owned()]);
     for name in names {
-        assert!(figure(&view, &name).is_some(), "{name}");
+        assert!(metric_value(&view, &name).is_some(), "{name}");
         let claim = format!("expect:\n  {name}: {{min: 0}}\n");
         let text = SCENARIOS[0].1.split("expect:").next().expect("a text has a beginning").to_owned() + &claim;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }
-    assert_eq!(figure(&view, "all.turnaround"), None);
-    assert_eq!(figure(&view, "workers.w99.finished"), None);
+    assert_eq!(metric_value(&view, "all.turnaround"), None);
+    assert_eq!(metric_value(&view, "workers.w99.finished"), None);
 }

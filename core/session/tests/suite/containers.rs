@@ -135,7 +135,11 @@ services:
 - {name: after, depends_on: {broken: completed}}
 ");
     let view = world.view();
-    let counts: Vec<_> = view.services.iter().map(|service| (service.ready, service.completed, service.failed, service.restarts)).collect();
+    let counts: Vec<_> = view
+        .services
+        .iter()
+        .map(|service| (service.ready, service.completed, service.failed, service.restarts))
+        .collect();
     assert_eq!(counts, [(0, 0, 1, 0), (0, 0, 1, 2), (0, 1, 0, 1), (0, 0, 1, 0), (0, 0, 0, 0)]);
     // The job fails at 2 s, waits for 10 s, and then needs 5 s.
     let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Completed, .. }));
@@ -287,7 +291,10 @@ script: [{at: 10s, scale: {service: web, replicas: 2}}, {at: 20s, scale: {servic
     let stopped: Vec<_> = trace.iter().filter_map(stopping).collect();
     assert_eq!(stopped, ["web-5", "web-4", "web-3"], "those that found no node, then the newest");
     let view = world.view();
-    assert_eq!(view.containers.iter().map(|container| container.name.as_str()).collect::<Vec<_>>(), ["web-1", "web-2", "web-3"]);
+    assert_eq!(
+        view.containers.iter().map(|container| container.name.as_str()).collect::<Vec<_>>(),
+        ["web-1", "web-2", "web-3"]
+    );
 }
 
 #[test]
@@ -472,7 +479,7 @@ services: [{name: a, image: {name: big, size: 50}, replicas: 2, requests: {cpu: 
     assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })), [0.0, 5.0, 5.0]);
 }
 
-/*>>RAFT_SCENARIO*/ const PLANE: &str = "
+const RAFT_SCENARIO: &str = "
 control: {raft: {nodes: 3}}
 nodes: [{count: 5, cpu: 4}]
 policies: {detect: {heartbeat: 500ms, timeout: 2s}}
@@ -489,7 +496,7 @@ fn an_update_goes_on_when_its_leader_crashes() {
         let script = format!(
             "script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: {at}, crash: leader}}, {{at: 25s, crash: w2}}]\n"
         );
-        let text = format!("{PLANE}{script}");
+        let text = format!("{RAFT_SCENARIO}{script}");
         let (max_containers, min_ready, view) = extremes(&text, 11.0);
         assert!(max_containers <= 13, "{at}: {max_containers}");
         assert!(min_ready >= 8 - 3, "{at}: {min_ready}, and those of the lost node");
@@ -512,7 +519,7 @@ fn containers_converge_to_the_desired_state_after_random_faults() {
         let faults =
             "{crash: 0.2, worker_crash: 0.3, partition: 0.1, pause: 0.1, cut: 0.1, impair: 0.1, fill_disk: 0.05}";
         let text = format!(
-            "{PLANE}seed: {seed}
+            "{RAFT_SCENARIO}seed: {seed}
 faults: {{random: {faults}, until: 20s, length: 2s}}
 script:
 - {{at: 3s, update: {{service: web, image: web:2}}}}
@@ -529,7 +536,8 @@ script:
         assert_eq!(found, (7, 7, 7, 4), "seed {seed}, to see it paste:\n{}", scenario(&text).to_yaml());
         for worker in &view.workers {
             let on_worker = view.containers.iter().filter(|container| container.node == Some(worker.id));
-            let held: f64 = on_worker.filter(|container| !container.status.is_over()).map(|container| container.demand[0]).sum();
+            let held: f64 =
+                on_worker.filter(|container| !container.status.is_over()).map(|container| container.demand[0]).sum();
             assert_eq!(worker.used[0], held, "seed {seed}: what runs is what is recorded");
             assert_eq!(worker.unacknowledged, 0);
         }
@@ -563,8 +571,9 @@ script: [{at: 10s, crash: w1}, {at: 20s, restart: w1}]
 
 #[test]
 fn recording_and_cloning_do_not_change_the_run() {
-    let text =
-        format!("{PLANE}script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: 12s, crash: n1}}]\n");
+    let text = format!(
+        "{RAFT_SCENARIO}script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: 12s, crash: n1}}]\n"
+    );
     let scenario = scenario(&text);
     let mut untraced = World::new(&scenario).unwrap();
     untraced.run(Time(13_000_000), &mut ());

@@ -119,7 +119,10 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
     }
     let repair_time = Time(10_000_000);
     let all_voters = (1..=5).map(|number| format!("n{number}"));
-    steps.push(Step { at: repair_time, input: Input::SetReplicas { voters: all_voters.collect(), way: ChangeWay::Joint } });
+    steps.push(Step {
+        at: repair_time,
+        input: Input::SetReplicas { voters: all_voters.collect(), way: ChangeWay::Joint },
+    });
     steps.push(Step { at: repair_time, input: Input::Heal(All::All) });
     let controls = (1..=5).map(|number| format!("n{number}"));
     for name in controls.clone() {
@@ -135,7 +138,7 @@ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
 }
 
 /// Runs the workload under random faults, asserts that every task completes once, and returns counts of notable events. `extra_task_keys` is YAML that is added to the task source.
-/*>>run_with_faults*/ fn survive(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
+fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
     let text = load(nodes, "").replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
     let text = text.replace("limit: 50", &format!("limit: 50{extra_task_keys}"));
@@ -174,7 +177,7 @@ fn no_task_is_lost_and_none_is_done_twice_whatever_fails() {
     let mut seen: BTreeMap<_, u64> = BTreeMap::new();
     for seed in 0..40 {
         for binding in ["early", "late", "late, queue: srtf", "late, queue: {round_robin: {quantum: 100ms}}"] {
-            for (label, count) in survive(seed, binding, "") {
+            for (label, count) in run_with_faults(seed, binding, "") {
                 *seen.entry(label).or_default() += count;
             }
         }
@@ -204,7 +207,7 @@ fn tasks_with_io_are_not_lost_under_time_sharing_policies() {
             "early, queue: processor_sharing",
             "late, queue: processor_sharing",
         ] {
-            survive(seed, binding, ", io: {every: 70ms, length: 45ms}");
+            run_with_faults(seed, binding, ", io: {every: 70ms, length: 45ms}");
         }
     }
 }
@@ -258,7 +261,7 @@ fn events_stay_small() {
 }
 
 /// Returns a scenario with 50 tasks per second and three control nodes, led by `n1`. The follower `down` crashes at 4 s.
-/*>>with_crashed_follower*/ fn without(down: &str, seed: u64, latency: [u64; 2], until: u64) -> String {
+fn with_crashed_follower(down: &str, seed: u64, latency: [u64; 2], until: u64) -> String {
     let [low, high] = latency;
     format!(
         "
@@ -279,7 +282,8 @@ script: [{{at: 10ms, timeout: n1}}, {{at: 4s, crash: {down}}}]
 #[test]
 fn mean_wait_is_independent_of_which_follower_is_down() {
     let wait = |down| {
-        let text = without(down, 0, [5, 15], 20).replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
+        let text = with_crashed_follower(down, 0, [5, 15], 20)
+            .replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
         run(&text).0.metrics().all.wait.mean
     };
     let waits = ["n2", "n3"].map(wait);
@@ -292,7 +296,7 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
     for seed in 0..4 {
         for latency in [[1, 3], [5, 15], [10, 60]] {
             for down in ["n2", "n3"] {
-                let (_, trace) = run(&without(down, seed, latency, 8));
+                let (_, trace) = run(&with_crashed_follower(down, seed, latency, 8));
                 let mut done = BTreeMap::new();
                 let mut reports = 0;
                 for event in trace.iter() {
@@ -301,7 +305,10 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                         EventKind::TaskCompleted { task, attempt, .. } => {
                             let delay = event.at.since(done[&(task, attempt)]);
                             let max_delay = Duration::from_millis(500 + 3 * 2 * latency[1]);
-                            assert!(delay <= max_delay, "seed {seed}, {latency:?}, {down} down: {task} is {delay} late");
+                            assert!(
+                                delay <= max_delay,
+                                "seed {seed}, {latency:?}, {down} down: {task} is {delay} late"
+                            );
                             reports += 1;
                         }
                         _ => {}
@@ -317,9 +324,8 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
 #[test]
 fn the_gateway_does_not_go_on_asking_a_node_that_is_down() {
     let mean = |down| {
-        let (_, trace) =
-            run(&without(down, 3, [50, 110], 20)
-                .replace("election_timeout_min", "heartbeat: 200ms, election_timeout_min"));
+        let (_, trace) = run(&with_crashed_follower(down, 3, [50, 110], 20)
+            .replace("election_timeout_min", "heartbeat: 200ms, election_timeout_min"));
         let mut arrived = BTreeMap::new();
         let mut waits = Vec::new();
         for event in trace.iter() {

@@ -13,7 +13,7 @@ struct Run {
 }
 
 impl Run {
-    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
+    fn to_end(scenario: &Scenario) -> Self {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
@@ -21,12 +21,12 @@ impl Run {
     }
 
     fn built_in(key: &str, overrides: &[(&str, &str)]) -> Self {
-        Self::of(&builtin::scenario(key).unwrap().with(overrides).unwrap())
+        Self::to_end(&builtin::scenario(key).unwrap().with(overrides).unwrap())
     }
 
     /// Runs twenty tasks in four seconds on three control nodes that repair corruption, with the script `steps`. `n1` is the first leader.
     fn scripted(params: &str, steps: &[&str]) -> Self {
-        Self::of(&parse(&format!(
+        Self::to_end(&parse(&format!(
             "version: 1
 control: {{raft: {{nodes: 3{params}}}}}
 disks: {{checksums: repair}}
@@ -44,7 +44,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
         self.view.metrics.disks.unwrap()
     }
 
-    /*>>violated_invariant*/ fn broken(&self) -> Option<Invariant> {
+    fn violated_invariant(&self) -> Option<Invariant> {
         self.view.broken.map(|violation| violation.invariant)
     }
 
@@ -54,7 +54,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
 
     fn has_recovered(&self, tasks: u64) -> bool {
         let all_up = self.view.control.iter().all(|node| node.health == Health::Up);
-        all_up && self.broken().is_none() && self.view.tally.completed == tasks
+        all_up && self.violated_invariant().is_none() && self.view.tally.completed == tasks
     }
 }
 
@@ -65,7 +65,7 @@ fn parse(text: &str) -> Scenario {
 #[test]
 fn without_checksums_a_corrupted_entry_violates_log_matching() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "none")]);
-    assert_eq!(run.broken(), Some(Invariant::LogMatching));
+    assert_eq!(run.violated_invariant(), Some(Invariant::LogMatching));
     assert_eq!(run.view.control[1].disk_misread, 1);
     let index = run.view.broken.unwrap().index.0;
     assert!(run.trace.iter().any(|event| event.kind == EventKind::Disk(DiskEvent::EntryCorrupted { index })));
@@ -74,7 +74,7 @@ fn without_checksums_a_corrupted_entry_violates_log_matching() {
 #[test]
 fn crashing_on_a_bad_checksum_is_safe_but_loses_availability() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "crash")]);
-    assert_eq!(run.broken(), None);
+    assert_eq!(run.violated_invariant(), None);
     assert_eq!(run.disks().down, 1);
     assert_eq!(run.view.control[1].health, Health::Crashed);
     assert_eq!(run.view.control[1].disk_corrupted.len(), 1);
@@ -84,7 +84,7 @@ fn crashing_on_a_bad_checksum_is_safe_but_loses_availability() {
 #[test]
 fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
     let run = Run::built_in("corrupt-disk", &[("disks.checksums", "truncate")]);
-    assert_eq!(run.broken(), Some(Invariant::LeaderCompleteness));
+    assert_eq!(run.violated_invariant(), Some(Invariant::LeaderCompleteness));
     assert!(run.disks().truncated > 20);
     assert!(run.view.control[1].disk_truncated == run.disks().truncated);
 }
@@ -92,11 +92,12 @@ fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
 #[test]
 fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     let run = Run::built_in("corrupt-disk", &[]);
-    let repaired = run.first(|disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
+    let repaired =
+        run.first(|disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
     assert!((8_010_000..8_400_000).contains(&repaired.at.0), "{repaired:?}");
     let restarted = run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
     assert_eq!(restarted.cause, Some(repaired.seq));
-    assert_eq!(run.broken(), None);
+    assert_eq!(run.violated_invariant(), None);
     assert_eq!(run.disks().down, 0);
     assert_eq!(run.view.tally.completed, 70);
 }
@@ -124,7 +125,7 @@ fn nodes_that_are_all_damaged_repair_each_other() {
 #[test]
 fn without_an_intact_copy_the_nodes_wait() {
     let run = all_damaged([1_000; 3]);
-    assert_eq!(run.broken(), None);
+    assert_eq!(run.violated_invariant(), None);
     assert_eq!(run.disks().down, 3);
     assert_eq!(run.disks().repaired, 0);
     assert!(run.view.control.iter().all(|node| node.repairing));
@@ -171,7 +172,7 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
 }
 
 /// Returns a scenario with six seconds of random crashes, partitions and snapshots, plus `extra_faults` and `script`.
-/*>>fault_scenario*/ fn storm(seed: u64, checksums: &str, extra_faults: &str, script: &str) -> Scenario {
+fn fault_scenario(seed: u64, checksums: &str, extra_faults: &str, script: &str) -> Scenario {
     let nodes = 3 + seed % 2 * 2;
     let snapshots = [10, 1_000][seed as usize / 2 % 2];
     let binding = ["early", "late", "late"][seed as usize % 3];
@@ -200,8 +201,14 @@ fn repair_stays_safe_and_live_with_a_minority_of_corrupt_disks() {
             let offset = (seed + step * 7) % 5;
             format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {offset}}}}}", step * 250)
         };
-        let run = Run::of(&storm(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
-        assert!(run.has_recovered(25), "seed {seed}: {:?} {:?} {:?}", run.broken(), run.disks(), run.view.tally);
+        let run = Run::to_end(&fault_scenario(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
+        assert!(
+            run.has_recovered(25),
+            "seed {seed}: {:?} {:?} {:?}",
+            run.violated_invariant(),
+            run.disks(),
+            run.view.tally
+        );
         repaired += run.disks().repaired;
     }
     assert!(repaired > 100, "{repaired}");
@@ -211,7 +218,7 @@ fn repair_stays_safe_and_live_with_a_minority_of_corrupt_disks() {
 fn only_ignoring_or_truncating_corruption_violates_safety() {
     for (checksums, is_safe) in [("none", false), ("crash", true), ("truncate", false), ("repair", true)] {
         let violates_safety = |seed: &u64| {
-            let mut world = World::new(&storm(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
+            let mut world = World::new(&fault_scenario(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
             world.run(Time::NEVER, &mut ());
             world.view().broken.is_some()
         };
@@ -222,7 +229,7 @@ fn only_ignoring_or_truncating_corruption_violates_safety() {
 
 #[test]
 fn leader_that_misreads_a_task_completion_serves_with_an_overcommitted_worker() {
-    let run = Run::of(&parse(
+    let run = Run::to_end(&parse(
         "version: 1
 control: {raft: {nodes: 1}}
 nodes: [{}]
@@ -232,7 +239,7 @@ script: [{at: 2s, crash: n1}, {at: 2s, corrupt_disk: {node: n1, back: 1}}, {at: 
 until: 3s",
     ));
     assert!(run.view.control[0].serving);
-    assert!(run.broken().is_some());
+    assert!(run.violated_invariant().is_some());
     assert_eq!(run.view.tally.completed, 1);
     assert_eq!(run.view.control[0].open, 2);
 }

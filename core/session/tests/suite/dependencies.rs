@@ -56,7 +56,12 @@ fn task_starts_when_its_last_dependency_completes() {
         let graph = world.graph();
         assert_eq!(graph.iter().map(|vertex| vertex.level).collect::<Vec<_>>(), [2, 1, 1, 0]);
         assert_eq!(graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(), [true, true, false, true]);
-        assert!(world.graph_progress().iter().all(|progress| progress.status == Some(TaskStatus::Completed) && progress.free));
+        assert!(
+            world
+                .graph_progress()
+                .iter()
+                .all(|progress| progress.status == Some(TaskStatus::Completed) && progress.free)
+        );
     }
 }
 
@@ -145,7 +150,7 @@ fn the_order_holds_however_leaders_and_workers_fail() {
         );
         let (world, trace) = run(&header, &format!("\n    tasks:\n{tasks}"));
         assert_eq!(world.tally().completed, 40, "seed {seed}");
-        assert_eq!(world.broken(), None, "seed {seed}");
+        assert_eq!(world.violation(), None, "seed {seed}");
         let times = times(&world, &trace);
         for vertex in world.graph() {
             for dependency in vertex.after {

@@ -26,16 +26,16 @@ struct Run {
 }
 
 impl Run {
-    /*>>to_end*/ fn of(scenario: &Scenario) -> Self {
+    fn to_end(scenario: &Scenario) -> Self {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         world.run(Time::NEVER, &mut trace);
-        assert_eq!(world.broken(), None);
+        assert_eq!(world.violation(), None);
         Self { view: world.view(), trace }
     }
 
-    /*>>metric*/ fn figure(&self, name: &str) -> f64 {
-        switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+    fn metric(&self, name: &str) -> f64 {
+        switchyard_world::expect::metric_value(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
     /// Returns the scaling and data movement events, with their times in whole seconds.

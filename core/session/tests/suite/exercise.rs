@@ -79,11 +79,11 @@ fn exercise_is_found_from_its_scenario() {
     assert!(of_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none());
 }
 
-/*>>CUSTOM_EXERCISE*/ const OWN: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
+const CUSTOM_EXERCISE: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
 
 #[test]
 fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
-    let custom = Assignment::parse(OWN).unwrap();
+    let custom = Assignment::parse(CUSTOM_EXERCISE).unwrap();
     let crash = |node: u8| custom.code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
     let codes: Vec<_> = (1..=5).filter_map(crash).collect();
     assert_eq!(codes.len(), 1, "only the leader's crash leads to an election");
@@ -92,12 +92,12 @@ fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
     let equivalents = [
         "e1.eNotzkEKwjAQheGrhLeuBQU3ha68gjspEtIJCaYTyUypUnp3E3A588PH26FWXhhwK1aC0UAmkZ2p9OggjtiWmGv2sYieKJHTmLk1UgwPrKwxjVfB1GGx3_ZyTWp35Peq8lzsB8O5A_Fc844tEFfRZdaSU5-9j47EjObS2GbgvuX_DMExHT_M_DbA".to_owned(),
         format!("https://example.org/play/?exercise={}#v2.1.a", custom.link()),
-        OWN.replace("Two", "2"),
+        CUSTOM_EXERCISE.replace("Two", "2"),
     ];
     for equivalent in equivalents {
         assert!(Assignment::parse(&equivalent).unwrap().verify(&codes[0]).is_ok(), "{equivalent}");
     }
-    let harder = Assignment::parse(&OWN.replace("= 2", "= 3")).unwrap();
+    let harder = Assignment::parse(&CUSTOM_EXERCISE.replace("= 2", "= 3")).unwrap();
     assert!(matches!(harder.verify(&codes[0]), Err(Refused::Unknown(_))));
     assert!(verify(&codes[0]).is_err());
 }
@@ -115,12 +115,12 @@ fn the_run_answers_a_prediction() {
 #[test]
 fn invalid_exercise_has_a_reason() {
     let cases = [
-        (OWN.replace("[crash]", "[explode]"), "may names \"explode\""),
-        (OWN.replace("say:", "sya:"), "line 6"),
-        (OWN.replace("inputs_max: 1", "inputs_max: 999"), "at most 32"),
-        (OWN.replace("may: [crash]\n", ""), "expected a goal with may"),
-        (OWN.replace("control.offices = 2", "n9 leads"), "n9"),
-        (OWN.replace("until=5s", "until=100h"), "let it end earlier"),
+        (CUSTOM_EXERCISE.replace("[crash]", "[explode]"), "may names \"explode\""),
+        (CUSTOM_EXERCISE.replace("say:", "sya:"), "line 6"),
+        (CUSTOM_EXERCISE.replace("inputs_max: 1", "inputs_max: 999"), "at most 32"),
+        (CUSTOM_EXERCISE.replace("may: [crash]\n", ""), "expected a goal with may"),
+        (CUSTOM_EXERCISE.replace("control.offices = 2", "n9 leads"), "n9"),
+        (CUSTOM_EXERCISE.replace("until=5s", "until=100h"), "let it end earlier"),
         ("e1.AAAA".to_owned(), "cut or changed"),
         ("elections".to_owned(), "there is no exercise"),
     ];

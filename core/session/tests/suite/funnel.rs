@@ -19,7 +19,7 @@ fn run(text: &str) -> (World, Trace) {
 }
 
 /// Returns the node and name of each ready container, such as `a web-1`, sorted.
-/*>>placements*/ fn places(world: &World) -> Vec<String> {
+fn placements(world: &World) -> Vec<String> {
     let view = world.view();
     let ready = view.containers.iter().filter(|container| container.status == ContainerStatus::Ready);
     let mut placed: Vec<String> = ready
@@ -66,7 +66,7 @@ fn a_container_goes_where_taints_and_labels_let_it() {
 "
     ));
     // The large node has the most free resources, but requires the toleration.
-    assert_eq!(places(&world), ["a fast-1", "c web-1", "d db-1"]);
+    assert_eq!(placements(&world), ["a fast-1", "c web-1", "d db-1"]);
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
 - {{name: db, replicas: 4, requests: {{cpu: 0.5, memory: 0.5}}, affinity: {{anti: {{required: [{{labels: [{{key: service, values: [db]}}]}}]}}}}}}
 "
     ));
-    assert_eq!(places(&world), ["a db-1", "b db-2", "c db-3"]);
+    assert_eq!(placements(&world), ["a db-1", "b db-2", "c db-3"]);
     let [pending] = &funnels(&world, &trace, "db-4")[..] else { panic!("it is tried once, as nothing changes") };
     assert_eq!(pending.pending.as_deref(), Some("0/4 nodes are available: 1 TaintToleration, 3 InterPodAffinity"));
     assert_eq!(pending.chosen, None);
@@ -98,7 +98,7 @@ fn containers_are_spread_over_zones_as_evenly_as_asked() {
 - {{name: web, replicas: 5, requests: {{cpu: 0.5, memory: 0.5}}, spread: [{{topology: zone, max_skew: 1}}]}}
 "
     ));
-    let placed = places(&world);
+    let placed = placements(&world);
     let east = placed.iter().filter(|placement| placement.starts_with(['a', 'b'])).count();
     assert_eq!(placed.len(), 5, "{placed:?}");
     assert_eq!(east, 3, "{placed:?}");
@@ -113,7 +113,7 @@ services:
 - {name: web, replicas: 4, requests: {cpu: 1}, spread: [{topology: zone}]}
 ");
     // One container fills the east zone, so a maximum skew of 1 allows only two in the west.
-    assert_eq!(places(&world), ["a web-2", "b web-1", "b web-3"]);
+    assert_eq!(placements(&world), ["a web-2", "b web-1", "b web-3"]);
     let pending = funnels(&world, &trace, "web-4").pop().unwrap();
     let reason = |index: usize| match &pending.nodes[index].outcome {
         Outcome::Rejected(reasons) => reasons[0].reason.clone(),
@@ -147,7 +147,11 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         let totals = totals.collect::<Vec<_>>();
         assert_eq!(funnel.stages.last().unwrap().left as usize, totals.len());
         let max_total = totals.iter().map(|(_, total)| *total).max().unwrap();
-        assert_eq!(totals.iter().find(|(_, total)| *total == max_total), Some(&(node, max_total)), "the first of the best");
+        assert_eq!(
+            totals.iter().find(|(_, total)| *total == max_total),
+            Some(&(node, max_total)),
+            "the first of the best"
+        );
         assert_eq!(funnel.score, max_total);
         let first = trace.candidates(event.seq).next().unwrap();
         assert_eq!(first.who, CandidateId::Node(node));
@@ -178,7 +182,7 @@ fn higher_priority_container_is_placed_once_its_victims_have_stopped() {
     let mut placed = trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerPlaced { .. }));
     let placed = placed.next_back().unwrap();
     assert!((placed.at.as_secs_f64() - 12.0).abs() < 0.1, "when they are gone, not at {}", placed.at);
-    assert_eq!(places(&world).len(), 3, "{:?}", places(&world));
+    assert_eq!(placements(&world).len(), 3, "{:?}", placements(&world));
     let view = world.view();
     let waiting = view.containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     assert_eq!(waiting.count(), 2, "those that made way wait again");
@@ -213,7 +217,7 @@ services:
 - {name: daemon, replicas: 2, requests: {cpu: 1}, tolerations: [{operator: exists}]}
 script: [{at: 10s, drain: a}]
 ");
-    assert_eq!(places(&world), ["b daemon-1"]);
+    assert_eq!(placements(&world), ["b daemon-1"]);
 }
 
 const TASKS: &str = "
@@ -301,7 +305,7 @@ script: [{{at: 5s, crash: {crashed}}}, {{at: 10s, scale: {{service: web, replica
         ));
         let leaderships = trace.iter().filter(|event| matches!(event.kind, EventKind::TookOffice { .. }));
         changes += leaderships.count() - 1;
-        let placed = places(&world);
+        let placed = placements(&world);
         let east = placed.iter().filter(|placement| placement.starts_with(['a', 'b'])).count();
         assert!(placed.len() == 7, "{placed:?}");
         assert!((3..=4).contains(&east), "{placed:?}");

@@ -23,7 +23,7 @@ fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
 }
 
 /// Returns the maximum number of messages in flight at once from `from` to `to`.
-/*>>max_in_flight*/ fn crowd(trace: &Trace, from: Site, to: Site) -> usize {
+fn max_in_flight(trace: &Trace, from: Site, to: Site) -> usize {
     let mut in_flight: BTreeMap<Seq, ()> = BTreeMap::new();
     let mut max = 0;
     for event in trace.iter() {
@@ -42,7 +42,7 @@ fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
     max
 }
 
-/*>>THREE_REPLICAS*/ const THREE: &str = "
+const THREE_REPLICAS: &str = "
 version: 1
 control: {raft: {nodes: 3}}
 nodes: []
@@ -54,7 +54,7 @@ script:
 
 #[test]
 fn a_slow_control_node_takes_its_time_over_each_message() {
-    let (world, trace) = run(&format!("{THREE}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
+    let (world, trace) = run(&format!("{THREE_REPLICAS}  - {{at: 1s, slow: {{node: n2, delay: 20ms}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
     let mut answers = 0;
@@ -76,17 +76,17 @@ fn a_slow_control_node_takes_its_time_over_each_message() {
 #[test]
 fn a_leader_that_is_too_slow_is_replaced_and_comes_back_as_a_follower() {
     let slow = "  - {at: 2s, slow: {node: n1, delay: 400ms}}\n  - {at: 6s, slow: {node: n1, delay: 0s}}\n";
-    let (world, _) = run(&format!("{THREE}{slow}"));
+    let (world, _) = run(&format!("{THREE_REPLICAS}{slow}"));
     let view = world.view();
     assert!(view.control_tally.offices > 1, "{:?}", view.control_tally);
     assert_eq!(view.control[0].health, Health::Up);
     assert_eq!(view.control[0].unread, 0);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
 }
 
 #[test]
 fn an_inbox_that_is_full_takes_no_more() {
-    let text = THREE.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (world, trace) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 1_024);
     let full = dropped(&trace, DropReason::Full);
@@ -99,7 +99,7 @@ fn an_inbox_that_is_full_takes_no_more() {
 
 #[test]
 fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
-    let text = THREE.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let full = "  - {at: 2s, fill_disk: n3}\n  - {at: 2001ms, transfer: n2}\n";
     let (world, _) = run(&format!("{text}{full}"));
     let view = world.view();
@@ -115,11 +115,11 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
 
 #[test]
 fn link_holds_a_bounded_number_of_messages() {
-    let text = THREE.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (_, trace) = run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
-    assert_eq!(crowd(&trace, n1, n2), 1_024);
+    assert_eq!(max_in_flight(&trace, n1, n2), 1_024);
     assert!(dropped(&trace, DropReason::Full).iter().all(|event| event.site == n1));
     // The limit also applies to a worker's heartbeats.
     let (_, trace) = run("version: 1
@@ -131,10 +131,10 @@ workload: [{tasks: [{arrival: 0s, work: 1s}]}]
 ");
     let w1 = Site::Worker(switchyard_base::ids::NodeId(0));
     let control = Site::Control(ReplicaId(0));
-    assert_eq!(crowd(&trace, w1, control), 1_024);
+    assert_eq!(max_in_flight(&trace, w1, control), 1_024);
 }
 
-/*>>TWO_WORKERS*/ const PLAIN: &str = "
+const TWO_WORKERS: &str = "
 version: 1
 nodes: [{count: 2}]
 policies: {balance: round_robin, detect: {heartbeat: 100ms, timeout: 450ms}}
@@ -144,7 +144,7 @@ workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 300ms}, 
 /// A cut link delivers nothing, even in a network without latency.
 #[test]
 fn isolated_worker_is_declared_dead_and_rejoins() {
-    let (world, trace) = run(&format!("{PLAIN}script: [{{at: 1s, isolate: w1}}, {{at: 3s, heal: all}}]\n"));
+    let (world, trace) = run(&format!("{TWO_WORKERS}script: [{{at: 1s, isolate: w1}}, {{at: 3s, heal: all}}]\n"));
     assert_eq!(world.tally().completed, 20);
     let down = trace.iter().find(|event| matches!(event.kind, EventKind::NodeDown { .. })).unwrap();
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
@@ -159,7 +159,7 @@ fn isolated_worker_is_declared_dead_and_rejoins() {
 fn run_ends_even_if_a_link_stays_cut() {
     for cut in ["isolate: w1", "impair: {from: w1, to: control, loss: 1}", "cut: {from: control, to: w1}"] {
         for detect in [", detect: {heartbeat: 100ms, timeout: 450ms}", ""] {
-            let text = PLAIN.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
+            let text = TWO_WORKERS.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
             let mut world = World::new(&scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n"))).unwrap();
             assert!(world.run_some(Time::NEVER, 200_000, &mut ()), "{cut}{detect} goes on for ever");
         }
@@ -169,7 +169,7 @@ fn run_ends_even_if_a_link_stays_cut() {
 /// A connection retransmits lost messages, and later messages overtake a held one.
 #[test]
 fn messages_of_every_kind_are_held_dropped_and_delivered() {
-    let text = format!("{PLAIN}network: {{latency: {{fixed: 20ms}}}}\n");
+    let text = format!("{TWO_WORKERS}network: {{latency: {{fixed: 20ms}}}}\n");
     let mut session = Session::new(scenario(&text)).unwrap();
     session.seek(Time(210_000));
     let find_in_flight = |session: &Session, kind: MessageKind| {
@@ -213,7 +213,7 @@ script:
 ";
     let (world, trace) = run(text);
     assert_eq!(world.tally().completed, 40);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
     let duplicates = dropped(&trace, DropReason::Duplicate);
     assert!(duplicates.len() > 10, "{}", duplicates.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
@@ -232,7 +232,7 @@ script:
 
 #[test]
 fn errors_name_unknown_sites() {
-    let mut world = World::new(&scenario(PLAIN)).unwrap();
+    let mut world = World::new(&scenario(TWO_WORKERS)).unwrap();
     world.run(Time(1), &mut ());
     let impair = |from: &str| Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() });
     for name in ["control", "gateway", "w2", "client/tasks"] {
@@ -256,13 +256,13 @@ fn errors_name_unknown_sites() {
         ("impair: {from: client/mail, to: gateway}", "script.0.impair.from"),
         ("isolate: n1", "script.0.isolate"),
     ] {
-        let error = Scenario::parse(&format!("{PLAIN}script: [{{at: 1s, {step}}}]\n")).unwrap_err();
+        let error = Scenario::parse(&format!("{TWO_WORKERS}script: [{{at: 1s, {step}}}]\n")).unwrap_err();
         assert_eq!(error.path, path, "{error}");
     }
     for (step, path) in
         [("slow: {node: n1}", "script.1.slow.delay"), ("slow: {node: leader, factor: 2}", "script.1.slow.factor")]
     {
-        let error = Scenario::parse(&format!("{THREE}  - {{at: 1s, {step}}}\n")).unwrap_err();
+        let error = Scenario::parse(&format!("{THREE_REPLICAS}  - {{at: 1s, {step}}}\n")).unwrap_err();
         assert_eq!(error.path, path, "{error}");
     }
 }

@@ -21,7 +21,7 @@ fn run(text: &str) -> (View, Trace) {
 }
 
 /// Returns a scenario with tasks of three sizes, nodes that crash and restart, and a control plane that loses its leader.
-/*>>busy_scenario*/ fn busy(policy: &str, seed: u64) -> String {
+fn busy_scenario(policy: &str, seed: u64) -> String {
     format!(
         "
 version: 1
@@ -45,26 +45,27 @@ faults: {{random: {{crash: 0.2}}, until: 30s, length: 3s}}
 fn every_task_is_done_and_no_node_overfull_under_every_rule() {
     for policy in keys() {
         for seed in 0..4 {
-            let scenario = Scenario::parse(&busy(policy, seed)).unwrap();
+            let scenario = Scenario::parse(&busy_scenario(policy, seed)).unwrap();
             let mut world = World::new(&scenario).unwrap();
             while world.next_time().is_some_and(|at| at < Time(90_000_000)) {
                 let to = world.now() + switchyard_base::clock::Duration::from_millis(700);
                 world.run(to, &mut ());
                 for worker in world.view().workers {
-                    let is_overcommitted = worker.used.iter().zip(worker.capacity).any(|(used, capacity)| *used > capacity + 1e-9);
+                    let is_overcommitted =
+                        worker.used.iter().zip(worker.capacity).any(|(used, capacity)| *used > capacity + 1e-9);
                     assert!(!is_overcommitted, "{policy} {seed}: {} holds {:?}", worker.name, worker.used);
                 }
             }
             let tally = world.tally();
             assert_eq!(tally.completed, tally.arrived, "{policy}, seed {seed}: {tally:?}");
-            assert_eq!(world.broken(), None, "{policy}, seed {seed}: {tally:?}");
+            assert_eq!(world.violation(), None, "{policy}, seed {seed}: {tally:?}");
         }
     }
 }
 
 #[test]
 fn decision_records_feasible_nodes_and_their_scores() {
-    let (_, trace) = run(&busy("best_fit", 1));
+    let (_, trace) = run(&busy_scenario("best_fit", 1));
     let mut ruled_out = 0;
     let mut seen = 0;
     for event in trace.iter() {
@@ -125,7 +126,7 @@ fn optimising_policies_report_a_bound_and_whether_it_is_reached() {
 }
 
 /// Runs two small tasks and then a large one on two nodes. Each node has memory for two small tasks or one large one.
-/*>>run_fragmentation*/ fn gaps(policy: &str) -> View {
+fn run_fragmentation(policy: &str) -> View {
     run(&format!(
         "
 version: 1
@@ -146,7 +147,7 @@ workload:
 #[test]
 fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
     let wait = |policy| {
-        let view = gaps(policy);
+        let view = run_fragmentation(policy);
         view.classes.iter().find(|class| class.name == "large").unwrap().metrics.wait.max
     };
     for (policy, expected) in [("first_fit", 0.0), ("best_fit", 0.0), ("next_fit", 0.0), ("worst_fit", 8.0)] {
@@ -155,7 +156,7 @@ fn packing_leaves_capacity_for_a_large_task_but_spreading_does_not() {
 }
 
 /// Returns the makespan of a ten-task graph shaped like the one in Topcuoglu's figure, on a slow, a normal and a fast node, with data transfers.
-/*>>graph_makespan*/ fn graph(policy: &str) -> f64 {
+fn graph_makespan(policy: &str) -> f64 {
     let view = run(&format!(
         "
 version: 1
@@ -184,9 +185,9 @@ workload:
 
 #[test]
 fn a_plan_of_the_whole_graph_beats_the_next_free_node() {
-    let first_fit = graph("first_fit");
+    let first_fit = graph_makespan("first_fit");
     for policy in ["heft", "cpop"] {
-        assert!(graph(policy) < 0.9 * first_fit, "{policy}: {} against {first_fit}", graph(policy));
+        assert!(graph_makespan(policy) < 0.9 * first_fit, "{policy}: {} against {first_fit}", graph_makespan(policy));
     }
 }
 

@@ -159,7 +159,7 @@ fn a_run_stops_at_exactly_the_event() {
     session.seek(Time::ZERO);
     for nth in 1..=2 {
         let hit = stop(&mut session, "on leader change").unwrap();
-        assert!(EventCategory::LeaderChange.is(session.trace().get(hit.event).unwrap()), "leader change {nth}");
+        assert!(EventCategory::LeaderChange.matches(session.trace().get(hit.event).unwrap()), "leader change {nth}");
     }
     assert_eq!(session.view().control_tally.offices, 1, "the second one leads and has not taken office");
 }
@@ -196,7 +196,8 @@ fn the_events_before_and_after_are_found() {
     session.seek(Time(60_000_000));
     for kind in [EventCategory::Completion, EventCategory::Commit, EventCategory::LeaderChange, EventCategory::Crash] {
         session.seek(Time(30_000_000));
-        let expected: Vec<_> = session.trace().iter().filter(|event| kind.is(event)).map(|event| event.seq).collect();
+        let expected: Vec<_> =
+            session.trace().iter().filter(|event| kind.matches(event)).map(|event| event.seq).collect();
         let last = session.last_known(kind).unwrap();
         session.visit(last);
         assert!(session.view().next > last);

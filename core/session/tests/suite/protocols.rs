@@ -37,15 +37,15 @@ fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
     (world.view(), events.0)
 }
 
-/*>>run_with_probe*/ fn probed(control: &str, script: &str) -> (View, Vec<EventKind>) {
+fn run_with_probe(control: &str, script: &str) -> (View, Vec<EventKind>) {
     run(&Scenario::parse(&text(control, "compare: {}", script)).unwrap())
 }
 
-/*>>probe_metrics*/ fn figures(control: &str, script: &str) -> ProbeFigures {
-    probed(control, script).0.metrics.probe.unwrap()
+fn probe_metrics(control: &str, script: &str) -> ProbeFigures {
+    run_with_probe(control, script).0.metrics.probe.unwrap()
 }
 
-/*>>final_view_per_protocol*/ fn ends_of_lanes(key: &str) -> Vec<View> {
+fn final_view_per_protocol(key: &str) -> Vec<View> {
     let scenario = builtin::scenario(key).unwrap();
     lanes(&scenario, &of_protocols(&scenario)).unwrap().iter().map(|lane| run(&lane.scenario).0).collect()
 }
@@ -76,9 +76,10 @@ fn each_mistake_example_fails_only_with_its_mistake() {
 #[test]
 fn the_scheduler_finishes_every_task_once_under_each_protocol() {
     let scenario = builtin::scenario("leader-crash").unwrap();
-    let scenario = scenario.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
+    let scenario =
+        scenario.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
     for key in keys() {
-        let view = run(&scenario.under(&[ControlPolicy::new(key).unwrap()])).0;
+        let view = run(&scenario.with_protocols(&[ControlPolicy::new(key).unwrap()])).0;
         assert_eq!(view.tally.arrived, 94, "{key}");
         assert_eq!(view.tally.completed, 94, "{key}");
         assert_eq!(view.broken, None, "{key}");
@@ -117,12 +118,16 @@ fn only_multi_paxos_commits_b_without_a() {
         let entries = node.log.iter().filter(|entry| entry.index <= node.replica.commit_index);
         entries.filter_map(|entry| entry.letter).collect::<String>()
     };
-    assert_eq!(ends_of_lanes("protocols-order").iter().map(committed).collect::<Vec<_>>(), ["CBD", "CD", "CD"]);
+    assert_eq!(
+        final_view_per_protocol("protocols-order").iter().map(committed).collect::<Vec<_>>(),
+        ["CBD", "CD", "CD"]
+    );
 }
 
 #[test]
 fn lanes_notice_a_crash_together_and_zab_recovers_last() {
-    let probes: Vec<_> = ends_of_lanes("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
+    let probes: Vec<_> =
+        final_view_per_protocol("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
     let noticed = |lane: usize| probes[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
     assert!(noticed(0).abs_diff(noticed(1)) < 10_000, "{probes:?}");
     assert!(noticed(0).abs_diff(noticed(2)) < 10_000, "{probes:?}");
@@ -131,7 +136,7 @@ fn lanes_notice_a_crash_together_and_zab_recovers_last() {
 
 #[test]
 fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
-    for view in ends_of_lanes("protocols-minority") {
+    for view in final_view_per_protocol("protocols-minority") {
         let failover = view.metrics.probe.unwrap().failover.unwrap();
         assert!(failover.phases[0].is_some(), "{failover:?}");
         assert!(failover.phases.is_sorted(), "{failover:?}");
@@ -142,7 +147,7 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
 
 #[test]
 fn only_the_lease_without_an_allowance_overlaps() {
-    let lanes = ends_of_lanes("protocols-slow-clock");
+    let lanes = final_view_per_protocol("protocols-slow-clock");
     assert!(!lanes[0].metrics.probe.unwrap().broken);
     assert!(lanes[1].metrics.probe.unwrap().broken);
     let violations: Vec<_> = lanes.iter().map(|view| Some(view.broken?.invariant)).collect();
@@ -152,7 +157,7 @@ fn only_the_lease_without_an_allowance_overlaps() {
 /// Liskov and Cowling, section 4.2: a view change without progress is followed by the next.
 #[test]
 fn vr_skips_a_primary_that_is_cut_off() {
-    let view = &ends_of_lanes("protocols-minority")[2];
+    let view = &final_view_per_protocol("protocols-minority")[2];
     assert!(view.control[2].serving);
     assert!(view.control[2].replica.current_term.0 == 3);
 }
@@ -161,8 +166,8 @@ fn vr_skips_a_primary_that_is_cut_off() {
 #[test]
 fn vr_survives_the_crash_of_a_majority_only_with_a_disk() {
     let script = "{at: 1s, crash: n1}, {at: 1s, crash: n2}, {at: 1100ms, restart: n1}, {at: 1100ms, restart: n2}";
-    assert!(figures("vr", script).unavailable);
-    let with_disk = figures("{vr: {disk: true}}", script);
+    assert!(probe_metrics("vr", script).unavailable);
+    let with_disk = probe_metrics("{vr: {disk: true}}", script);
     assert!(!with_disk.unavailable);
     assert!(with_disk.lost == 0);
 }
@@ -170,14 +175,16 @@ fn vr_survives_the_crash_of_a_majority_only_with_a_disk() {
 /// Paxos Made Simple, section 3: a leader runs at most α instances ahead.
 #[test]
 fn multi_paxos_keeps_to_its_window() {
-    let view = probed("{multi_paxos: {window: 4}}", "{at: 2900ms, cut: {from: n2, to: n1}}, {at: 2900ms, crash: n3}").0;
+    let view =
+        run_with_probe("{multi_paxos: {window: 4}}", "{at: 2900ms, cut: {from: n2, to: n1}}, {at: 2900ms, crash: n3}")
+            .0;
     assert_eq!(view.control[1].replica.last_index.0 - view.control[0].replica.commit_index.0, 4);
 }
 
 /// Junqueira, Reed and Serafini, step f.1.1.
 #[test]
 fn a_zab_follower_that_restarts_joins_the_epoch_that_runs() {
-    let (view, events) = probed("zab", "{at: 1s, crash: n2}, {at: 2s, restart: n2}");
+    let (view, events) = run_with_probe("zab", "{at: 1s, crash: n2}, {at: 2s, restart: n2}");
     let after = events.iter().skip_while(|event| **event != EventKind::ReplicaRestarted);
     let reasons =
         after.filter_map(|event| if let EventKind::Protocol { note } = event { Some(note.key()) } else { None });
@@ -188,8 +195,11 @@ fn a_zab_follower_that_restarts_joins_the_epoch_that_runs() {
 #[test]
 fn a_node_that_missed_a_compaction_catches_up() {
     for key in keys() {
-        let view =
-            probed(&format!("{{{key}: {{snapshot_entries: 10}}}}"), "{at: 1s, crash: n2}, {at: 2s, restart: n2}").0;
+        let view = run_with_probe(
+            &format!("{{{key}: {{snapshot_entries: 10}}}}"),
+            "{at: 1s, crash: n2}, {at: 2s, restart: n2}",
+        )
+        .0;
         let [leader, lagging] = [0, 1].map(|node| &view.control[node].replica);
         assert!(leader.first_index.0 > 200, "{key}: {lagging:?}");
         assert!(lagging.commit_index.0 + 10 > leader.commit_index.0, "{key}: {lagging:?}");
@@ -202,7 +212,7 @@ fn a_leader_that_is_cut_off_answers_only_stale_reads() {
         let answers = |at: &str, mode: &str| {
             let script =
                 format!("{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {mode}}}}}");
-            let events = probed(key, &script).1.into_iter();
+            let events = run_with_probe(key, &script).1.into_iter();
             let fresh = |event| {
                 if let EventKind::ReadAnswered { index, recorded } = event { Some(index >= recorded) } else { None }
             };
@@ -217,9 +227,9 @@ fn a_leader_that_is_cut_off_answers_only_stale_reads() {
 #[test]
 fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
     let cut = "{at: 1s, partition: [[leader], [others]]}";
-    assert_eq!(figures("primary_backup", cut).lost, 0);
+    assert_eq!(probe_metrics("primary_backup", cut).lost, 0);
     // One write is lost for every 10 ms that remain of a 136 ms lease, which is renewed every 37 ms.
-    assert!((9..=14).contains(&figures("{primary_backup: {mistake: answer_first}}", cut).lost));
+    assert!((9..=14).contains(&probe_metrics("{primary_backup: {mistake: answer_first}}", cut).lost));
 }
 
 /// A node that is a majority by itself commits before its disk write finishes. No other site has seen the commit by then.
@@ -230,7 +240,7 @@ fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
         "{multi_paxos: {nodes: 1, sync: 8ms}}",
         "{primary_backup: {nodes: 2, sync: 8ms}}",
     ] {
-        let (view, events) = probed(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
+        let (view, events) = run_with_probe(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
         assert!(events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })), "{control}");
         assert_eq!(view.broken, None, "{control}");
         assert_eq!(view.metrics.probe.unwrap().lost, 0, "{control}");

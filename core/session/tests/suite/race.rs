@@ -41,13 +41,13 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
 }
 
 /// Returns the mean of a lane's metric `key` over all seeds.
-/*>>metric_mean*/ fn figure(table: &Table, lane: usize, key: &str) -> f64 {
+fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
     let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
     table.lanes[lane].figures[index].unwrap().mean
 }
 
 /// Runs one lane outside a race.
-/*>>run_alone*/ fn alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
+fn run_alone(scenario: &Scenario, setting: &Setting) -> (World, Fingerprint) {
     let overrides: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
     let scenario = Scenario { expect: Default::default(), ..scenario.clone() };
     let mut world = World::new(&scenario.with(&overrides).unwrap()).unwrap();
@@ -70,7 +70,7 @@ fn every_policy() -> Vec<Vec<Setting>> {
 }
 
 /// Returns one race whose lanes end at different times and make different random draws.
-/*>>sample_policies*/ fn a_few() -> Vec<Vec<Setting>> {
+fn sample_policies() -> Vec<Vec<Setting>> {
     let lanes = ["as-is", "queue=srtf", "queue=round_robin", "balance=random,binding=early", "binding=late"];
     vec![lanes.map(|text| setting(text).unwrap()).to_vec()]
 }
@@ -90,10 +90,10 @@ fn every_lane_is_as_if_it_ran_alone() {
         ("sixteen-queues", with_few_tasks("sixteen-queues")),
     ] {
         let use_every_policy = key == "three-regions";
-        for settings in if use_every_policy { every_policy() } else { a_few() } {
+        for settings in if use_every_policy { every_policy() } else { sample_policies() } {
             let table = race(&scenario, &settings, 1);
             for (lane, setting) in table.lanes.iter().zip(&settings) {
-                let (world, fingerprint) = alone(&scenario, setting);
+                let (world, fingerprint) = run_alone(&scenario, setting);
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
                 let metrics = world.metrics();
                 let tally = world.tally();
@@ -127,7 +127,7 @@ fn identical_lanes_never_diverge_and_none_is_best() {
 fn paired_comparison_shows_the_convoy_effect() {
     let scenario = builtin::scenario("convoy-fcfs").unwrap();
     let table = race(&scenario, &settings(&["queue=fcfs,sjf"]), 1);
-    assert_eq!([0, 1].map(|lane| figure(&table, lane, "turnaround_mean")), [27.0, 13.0]);
+    assert_eq!([0, 1].map(|lane| metric_mean(&table, lane, "turnaround_mean")), [27.0, 13.0]);
     let paired = table.lanes[1].paired.unwrap();
     // P1 ends 6 s later, P2 and P3 end 24 s sooner.
     assert_eq!(paired.difference.mean, -14.0);
@@ -152,7 +152,7 @@ fn policy_change_input_does_not_override_the_raced_policy() {
     let policies = ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..base.policies.clone() });
     for lanes in [of_policies(&policies), settings(&["queue=fcfs,sjf,srtf"])] {
         let table = race(&with_input, &lanes, 1);
-        let means = [0, 1, 2].map(|lane| (figure(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
+        let means = [0, 1, 2].map(|lane| (metric_mean(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
         assert_eq!(means, [15.3, 14.3, 13.0]);
     }
 }
@@ -169,7 +169,7 @@ fn pairing_narrows_the_confidence_interval() {
     let mean = |lane: usize| table.lanes[lane].figures[2].unwrap();
     let paired = table.lanes[1].paired.unwrap().difference;
     assert!((mean(1).mean - mean(0).mean - paired.mean).abs() < 1e-9, "all tasks are done in both lanes");
-    assert!(paired.is_clear(), "{paired:?}");
+    assert!(paired.is_significant(), "{paired:?}");
     assert!(paired.mean < 0.0, "{paired:?}");
     // Without common random numbers the variances would add up.
     assert!(width(paired.interval) < width(mean(0).interval), "{paired:?} {:?}", mean(0));
@@ -302,7 +302,7 @@ proptest! {
     fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in one_worker()) {
         let scenario = Scenario::parse(&text).unwrap();
         let table = race(&scenario, &settings(&["queue=srtf,sjf,fcfs"]), 1);
-        let [srpt, sjf, fcfs] = [0, 1, 2].map(|lane| figure(&table, lane, "turnaround_mean"));
+        let [srpt, sjf, fcfs] = [0, 1, 2].map(|lane| metric_mean(&table, lane, "turnaround_mean"));
         prop_assert!(srpt <= sjf && sjf <= fcfs, "{srpt} {sjf} {fcfs}\n{text}");
     }
 }
@@ -359,7 +359,7 @@ fn all_lanes_of_any_system_have_the_same_tasks(text in any_system(), race_index 
         let table = race(&scenario, settings, 1);
         prop_assert_eq!(&table, &race(&scenario, settings, 1));
         let last = settings.len() - 1;
-        let (_, fingerprint) = alone(&scenario, &settings[last]);
+        let (_, fingerprint) = run_alone(&scenario, &settings[last]);
         prop_assert_eq!(table.lanes[last].fingerprint, fingerprint.value());
     }
 }
@@ -369,7 +369,8 @@ fn parallel_and_sequential_runs_give_the_same_results() {
     let scenario = builtin::scenario("single-queue").unwrap().with(&[("workload.0.limit", "300"), ("expect", "{}")]);
     let scenario = scenario.unwrap();
     let settings = settings(&["queue=fcfs,sjf"]);
-    let run_parallel = |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
+    let run_parallel =
+        |seeds| Race::new(&scenario, &settings, seeds).unwrap().finish(&|share| assert!(share <= 1.0)).unwrap();
     assert_eq!(run_parallel(5), race(&scenario, &settings, 5));
 
     let sweep = || Sweep::new(&scenario, &settings, loads("0.5,0.7,0.9").unwrap(), 3).unwrap();

@@ -176,13 +176,13 @@ fn step() -> impl Strategy<Value = Step> {
         Just(Input::Heal(All::All)),
         text().prop_map(Input::Timeout),
         text().prop_map(Input::Transfer),
-        nudge(),
+        control_plane_input(),
         containers::input(),
     ];
     (time(), input).prop_map(|(at, input)| Step { at, input })
 }
 
-/*>>control_plane_input*/ fn nudge() -> impl Strategy<Value = Input> {
+fn control_plane_input() -> impl Strategy<Value = Input> {
     let mode = prop_oneof![Just(ChangeWay::Joint), Just(ChangeWay::Single)];
     let read = prop_oneof![Just(ReadWay::Stale), Just(ReadWay::ReadIndex), Just(ReadWay::Lease)];
     prop_oneof![
@@ -376,7 +376,8 @@ fn damaged_link_gives_a_specific_error() {
     assert_eq!(error("#v1.3"), "the link ends after 4 characters, before its content");
     assert_eq!(error("#v1.4.AAAA"), "characters of the link were changed: its checksum does not match");
     assert_eq!(error("#v1.4.AÄÄA"), "the link has characters that no link has");
-    let unknown_node = link::encode(&scenario, &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }], Time(0), None);
+    let unknown_node =
+        link::encode(&scenario, &[Step { at: Time(1), input: Input::Crash("w99".to_owned()) }], Time(0), None);
     let expected =
         format!("the link's content is wrong: script.{}.crash: at 1us there is no node", scenario.script.len());
     assert!(error(&unknown_node).starts_with(&expected), "{}", error(&unknown_node));
@@ -391,7 +392,7 @@ fn a_link_that_unpacks_to_gigabytes_is_refused() {
 }
 
 /// Encodes `json` as a link in format 1, as earlier releases did.
-/*>>encode_format_1*/ fn of_format_1(json: &serde_json::Value) -> String {
+fn encode_format_1(json: &serde_json::Value) -> String {
     let packed = miniz_oxide::deflate::compress_to_vec_zlib(json.to_string().as_bytes(), 9);
     let text = base64::Engine::encode(&base64::engine::general_purpose::URL_SAFE_NO_PAD, packed);
     format!("v1.{}.{text}", text.len())
@@ -407,7 +408,8 @@ fn branches() -> impl Strategy<Value = Tree> {
             SharedBranch { name, parent, known_until, inputs: times.into_iter().map(crash).collect() }
         };
         let current = current % count;
-        let compared = compared.map(|compared| (current + compared % count) % count).filter(|compared| *compared != current);
+        let compared =
+            compared.map(|compared| (current + compared % count) % count).filter(|compared| *compared != current);
         Tree { branches: all_fields.into_iter().enumerate().map(branch).collect(), present: current, beside: compared }
     })
 }
@@ -438,7 +440,7 @@ proptest! {
         if let Some(hash) = hash {
             json["fingerprint"] = format!("{hash:016x}").into();
         }
-        let old = link::decode(&of_format_1(&json)).unwrap();
+        let old = link::decode(&encode_format_1(&json)).unwrap();
         prop_assert_eq!(&old, &link::decode(&link::encode(&scenario, &inputs, at, hash)).unwrap());
         prop_assert_eq!(old.inputs(), inputs);
     }
@@ -479,13 +481,13 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
     session.rename(session.branch(), "the other one").unwrap();
     session.seek(Time(7_000_000));
     session.compare(Some(session.branches()[0].id));
-    let link = Link::of(&session);
+    let link = Link::from_session(&session);
     let (mut opened, divergence) = link::decode(&link.encode()).unwrap().open().unwrap();
     assert_eq!(divergence, None);
     assert_eq!(opened.tree(), session.tree());
     assert_eq!(opened.view(), session.view());
-    assert_eq!(opened.parting(), session.parting());
-    assert_eq!(Link::of(&opened), link);
+    assert_eq!(opened.branch_point(), session.branch_point());
+    assert_eq!(Link::from_session(&opened), link);
     for session in [&mut session, &mut opened] {
         session.switch(session.branches()[0].id);
         session.seek(Time(12_000_000));

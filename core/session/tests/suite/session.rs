@@ -32,7 +32,7 @@ fn with_io(queue: &str) -> Scenario {
     Scenario::parse(&text.replace("class: web", "class: web\n    io: {every: 120ms, length: 80ms}")).unwrap()
 }
 
-/*>>TIME_SHARING_POLICIES*/ const SHARING: [&str; 4] = [
+const TIME_SHARING_POLICIES: [&str; 4] = [
     "{mlfq: {quantum: [50ms, 100ms], boost: 1s}}",
     "{mlfq: {quantum: 80ms, boost: 700ms, iobump: true}}, binding: late",
     "{lottery: {quantum: 70ms}}",
@@ -59,7 +59,7 @@ fn any_sequence_of_moves_gives_the_state_of_a_straight_run() {
         let mut rng = Rng::stream(seed, "moves");
         let scenario = match seed {
             0..8 => scenario(),
-            seed => with_io(SHARING[seed as usize - 8]),
+            seed => with_io(TIME_SHARING_POLICIES[seed as usize - 8]),
         };
         let mut session = Session::new(scenario).unwrap();
         for round in 0..40 {
@@ -150,7 +150,7 @@ fn invalid_input_is_rejected_and_changes_nothing() {
 
 #[test]
 fn bars_are_those_of_a_straight_run_on_every_branch() {
-    for scenario in std::iter::once(scenario()).chain(SHARING.map(with_io)) {
+    for scenario in std::iter::once(scenario()).chain(TIME_SHARING_POLICIES.map(with_io)) {
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(40_000_000));
         session.seek(Time(13_000_000));

@@ -15,14 +15,14 @@ fn builtin(key: &str) -> Scenario {
 }
 
 /// A branch's ID, name, parent with the time of the fork, and number of user inputs.
-/*>>BranchSummary*/ type Line = (BranchId, Option<String>, Option<(BranchId, Time)>, usize);
+type BranchSummary = (BranchId, Option<String>, Option<(BranchId, Time)>, usize);
 
 /// The defining and the observable state of a session.
 #[derive(Debug, PartialEq)]
 struct State {
     title: String,
     branch: BranchId,
-    /*>>branches*/ lines: Vec<Line>,
+    branches: Vec<BranchSummary>,
     view: View,
     fingerprint: Fingerprint,
 }
@@ -34,14 +34,14 @@ fn state(session: &Session) -> State {
     State {
         title: session.scenario().title.clone(),
         branch: session.branch(),
-        lines: session.branches().iter().map(summarize).collect(),
+        branches: session.branches().iter().map(summarize).collect(),
         view: session.view(),
         fingerprint: session.fingerprint(),
     }
 }
 
 /// Asserts that the session's state equals that of a fresh run of the same scenario and inputs to the same time.
-/*>>assert_same_as_fresh*/ fn assert_straight(session: &mut Session, context: &str) {
+fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
     let mut fresh = Session::new(session.to_scenario()).unwrap();
@@ -51,7 +51,8 @@ fn state(session: &Session) -> State {
     assert!(expected == actual, "{context}: {:?}", contrast(&actual, &expected));
     // Each trace retains only its newest events, so compare the overlap.
     let first = fresh.trace().first().max(session.trace().first());
-    let mismatch = fresh.trace().since(first).zip(session.trace().since(first)).find(|(expected, actual)| expected != actual);
+    let mismatch =
+        fresh.trace().since(first).zip(session.trace().since(first)).find(|(expected, actual)| expected != actual);
     assert_eq!(mismatch, None, "{context}");
     assert!(
         session.trace().iter().next_back().map(|event| event.seq)
@@ -87,13 +88,13 @@ fn horizon(scenario: &Scenario) -> u64 {
 
 /// The numbers of branches created, undos and redos that the random walks exercised.
 #[derive(Default)]
-/*>>Coverage*/ struct Met {
+struct Coverage {
     branches: usize,
     undone: usize,
     redone: usize,
 }
 
-/*>>random_walk*/ fn wander(key: &str, scenario: Scenario, seed: u64, coverage: &mut Met) {
+fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage) {
     let horizon = horizon(&scenario);
     let mut rng = Rng::stream(seed, key);
     let mut session = Session::new(scenario).unwrap();
@@ -163,21 +164,21 @@ fn horizon(scenario: &Scenario) -> u64 {
             future.clear();
         }
     }
-    assert_straight(&mut session, &format!("{key}, seed {seed}"));
+    assert_same_as_fresh(&mut session, &format!("{key}, seed {seed}"));
     for branch in session.branches() {
         session.switch(branch.id);
-        assert_straight(&mut session, &format!("{key}, seed {seed}, branch {}", branch.id.0));
+        assert_same_as_fresh(&mut session, &format!("{key}, seed {seed}, branch {}", branch.id.0));
     }
     coverage.branches += session.branches().len() - 1;
 }
 
 #[test]
 fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
-    let mut coverage = Met::default();
+    let mut coverage = Coverage::default();
     for (index, (key, text)) in SCENARIOS.iter().enumerate() {
-        wander(key, Scenario::parse(text).unwrap(), index as u64, &mut coverage);
+        random_walk(key, Scenario::parse(text).unwrap(), index as u64, &mut coverage);
     }
-    let Met { branches, undone, redone } = coverage;
+    let Coverage { branches, undone, redone } = coverage;
     let scenario_count = SCENARIOS.len();
     assert!(branches > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
     assert!(undone > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
@@ -186,18 +187,18 @@ fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
 
 #[test]
 fn random_walks_with_corrupted_disks_match_a_fresh_run() {
-    let mut coverage = Met::default();
+    let mut coverage = Coverage::default();
     for (seed, key) in (0..4).zip(["corrupt-disk", "corrupt-result"].into_iter().cycle()) {
-        wander(key, builtin(key), seed, &mut coverage);
+        random_walk(key, builtin(key), seed, &mut coverage);
     }
     assert!(coverage.branches > 0);
 }
 
 #[test]
 fn random_walks_in_the_playground_match_a_fresh_run() {
-    let mut coverage = Met::default();
+    let mut coverage = Coverage::default();
     for seed in 100..112 {
-        wander("playground", builtin("playground"), seed, &mut coverage);
+        random_walk("playground", builtin("playground"), seed, &mut coverage);
     }
     assert!(coverage.branches > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
     assert!(coverage.redone > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
@@ -211,7 +212,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     session.seek(Time(7_000_000));
     let old = state(&session);
     let run = session.run();
-    let revision = session.edition();
+    let revision = session.revision();
     assert!(session.replace(Scenario::default()).is_err());
     assert_eq!(state(&session), old, "what does not run changes nothing");
     session.replace(builtin("leader-crash")).unwrap();
@@ -222,7 +223,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     assert_eq!(session.undo(), Some(UserAction::Edited));
     assert_eq!(state(&session), old);
     assert_eq!(session.run(), run, "what was known is still known");
-    assert_eq!(session.edition(), revision, "what was known is still known");
+    assert_eq!(session.revision(), revision, "what was known is still known");
     assert_eq!(session.redoable(), Some(&UserAction::Edited));
     session.redo();
     assert_eq!(state(&session), new);
@@ -282,11 +283,11 @@ fn children_of_a_deleted_branch_move_to_its_parent() {
     session.undo();
     session.undo();
     assert_eq!(session.branches().len(), 3);
-    assert_straight(&mut session, "after both came back");
+    assert_same_as_fresh(&mut session, "after both came back");
 }
 
 /// Returns a session whose root branch is compared with one in which worker w1 crashes at 4 s, and that branch's ID.
-/*>>diverged_session*/ fn parted() -> (Session, BranchId) {
+fn diverged_session() -> (Session, BranchId) {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(9_000_000));
     session.seek(Time(4_000_000));
@@ -299,46 +300,53 @@ fn children_of_a_deleted_branch_move_to_its_parent() {
 
 #[test]
 fn the_first_divergence_names_the_input_and_the_event() {
-    let (session, crashed) = parted();
-    assert_eq!(session.beside(), Some(crashed));
-    let branch_point = session.parting().expect("both are known beyond the crash").clone();
+    let (session, crashed) = diverged_session();
+    assert_eq!(session.compared_branch(), Some(crashed));
+    let branch_point = session.branch_point().expect("both are known beyond the crash").clone();
     let [current, compared] = &branch_point.inputs;
     assert_eq!(current, &None);
     assert_eq!(compared.as_ref().map(|step| step.at), Some(Time(4_000_001)));
     assert_eq!(branch_point.at, Time(4_000_001));
-    let [current, compared] = branch_point.events.clone().map(|event| event.unwrap_or_else(|| panic!("{branch_point:?}")));
+    let [current, compared] =
+        branch_point.events.clone().map(|event| event.unwrap_or_else(|| panic!("{branch_point:?}")));
     assert!(matches!(compared.kind, EventKind::NodeCrashed { .. }), "{compared:?}");
     assert_eq!(current.seq, compared.seq);
     // The traces are equal before this event and differ at it.
     let [root_trace, crashed_trace] = [BranchId(0), crashed].map(|branch| session.trace_of(branch).unwrap());
-    assert!(root_trace.iter().zip(crashed_trace.iter()).take_while(|(left, _)| left.seq < current.seq).all(|(left, right)| left == right));
+    assert!(
+        root_trace
+            .iter()
+            .zip(crashed_trace.iter())
+            .take_while(|(left, _)| left.seq < current.seq)
+            .all(|(left, right)| left == right)
+    );
     assert_eq!(root_trace.get(current.seq), Some(&current));
     assert_eq!(crashed_trace.get(current.seq), Some(&compared));
 }
 
 #[test]
 fn compared_branch_follows_the_current_time_and_differences_are_reported() {
-    let (mut session, crashed) = parted();
+    let (mut session, crashed) = diverged_session();
     for at in [3_000_000, 8_000_000, 4_500_000] {
         session.seek(Time(at));
-        let compared = session.beside_view().unwrap();
+        let compared = session.compared_view().unwrap();
         assert_eq!(compared.now, Time(at));
         let differences = contrast(&session.view(), &compared);
         assert_eq!(differences.is_empty(), at < 4_000_001, "at {at}: {differences:?}");
         assert_eq!(differences.workers.iter().any(|node| node.0 == 0), at > 4_000_000, "at {at}: {differences:?}");
     }
     session.seek(Time(8_000_000));
-    let differences = contrast(&session.view(), &session.beside_view().unwrap());
+    let differences = contrast(&session.view(), &session.compared_view().unwrap());
     assert!(!differences.tasks.is_empty(), "{differences:?}");
     assert!(!differences.figures.is_empty(), "{differences:?}");
     // Switching to the compared branch swaps the two sides.
     let current = session.view();
     session.switch(crashed);
-    assert_eq!(session.beside(), Some(BranchId(0)));
-    assert_eq!(session.beside_view(), Some(current));
-    assert_eq!(session.parting().unwrap().inputs[1], None);
+    assert_eq!(session.compared_branch(), Some(BranchId(0)));
+    assert_eq!(session.compared_view(), Some(current));
+    assert_eq!(session.branch_point().unwrap().inputs[1], None);
     session.delete(crashed).unwrap();
-    assert_eq!(session.beside(), None);
+    assert_eq!(session.compared_branch(), None);
 }
 
 #[test]
@@ -349,16 +357,16 @@ fn identical_branches_have_no_branch_point() {
     session.fork();
     session.seek(Time(6_000_000));
     session.compare(Some(BranchId(0)));
-    assert_eq!(session.parting(), None);
-    assert_eq!(session.parting_inputs(), Some(&[None, None]));
-    assert!(contrast(&session.view(), &session.beside_view().unwrap()).is_empty());
+    assert_eq!(session.branch_point(), None);
+    assert_eq!(session.differing_inputs(), Some(&[None, None]));
+    assert!(contrast(&session.view(), &session.compared_view().unwrap()).is_empty());
     // A new input makes the branches diverge, once both are simulated that far.
     session
         .act(Input::Submit(Submit { class: "web".to_owned(), count: 1, work: Duration(1), ..Submit::default() }))
         .unwrap();
-    assert_eq!(session.parting().map(|branch_point| branch_point.at), Some(Time(6_000_001)));
+    assert_eq!(session.branch_point().map(|branch_point| branch_point.at), Some(Time(6_000_001)));
     session.undo();
-    assert_eq!(session.parting(), None);
+    assert_eq!(session.branch_point(), None);
 }
 
 #[test]
@@ -367,5 +375,5 @@ fn a_run_in_which_a_replacement_was_crashed_opens_again() {
     session.seek(Time(20_000_000));
     session.act(Input::Crash("w4".to_owned())).unwrap();
     session.seek(Time(29_000_000));
-    assert_straight(&mut session, "w4 has replaced w2");
+    assert_same_as_fresh(&mut session, "w4 has replaced w2");
 }

@@ -11,7 +11,7 @@ use switchyard_policies::balance::priority_failover::loads;
 const OVERPROVISIONING: u64 = 140;
 
 /// The fixed-point value that represents 100 %.
-/*>>HUNDRED_PERCENT*/ const WHOLE: u64 = 100_000_000;
+const HUNDRED_PERCENT: u64 = 100_000_000;
 
 const LEVELS_MAX: usize = 1_000;
 
@@ -24,7 +24,7 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
     }
     let healths = levels
         .iter()
-        .map(|level| Ok(health(read_percent(level)?, WHOLE, OVERPROVISIONING)))
+        .map(|level| Ok(health(read_percent(level)?, HUNDRED_PERCENT, OVERPROVISIONING)))
         .collect::<Result<Vec<_>, _>>()?;
     Ok(whole_numbers("traffic_percent", &loads(&healths)))
 }
@@ -32,14 +32,17 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
 /// Computes the `traffic` of regions X and Y from `x_available_percent`. Their weights are 1 and 2, and Y is fully available.
 pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Problem> {
     let available = read_percent(&case.field("x_available_percent", "a number from 0 to 100")?)?;
-    let shares = [health(available, WHOLE, OVERPROVISIONING), 2 * health(WHOLE, WHOLE, OVERPROVISIONING)];
+    let shares = [
+        health(available, HUNDRED_PERCENT, OVERPROVISIONING),
+        2 * health(HUNDRED_PERCENT, HUNDRED_PERCENT, OVERPROVISIONING),
+    ];
     Ok(whole_numbers("traffic", &percents(&shares)))
 }
 
 /// Reads a percentage, scaled to [`HUNDRED_PERCENT`].
 fn read_percent(input: &JsonInput) -> Result<u64, Problem> {
     match input.as_number()? {
-        percent if (0.0..=100.0).contains(&percent) => Ok((percent * (WHOLE / 100) as f64 + 0.5) as u64),
+        percent if (0.0..=100.0).contains(&percent) => Ok((percent * (HUNDRED_PERCENT / 100) as f64 + 0.5) as u64),
         _ => Err(input.mismatch("a number from 0 to 100")),
     }
 }

@@ -49,7 +49,7 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: Answe
         row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
     };
-    let completion = |(job, metrics): (&Job, &JobMetrics)| job.weight.given * metrics.finish;
+    let completion = |(job, metrics): (&Job, &JobMetrics)| job.weight.original * metrics.finish;
     let sum = format.weighted.then(|| jobs.iter().zip(&metrics).map(completion).sum());
     let sum = sum.map(|sum| ("sum_weighted_completion", Answer::Number(sum)));
     let is_reported = |key: &&str| format.levels.is_none() || !["wait", "slowdown"].contains(key);
@@ -93,7 +93,8 @@ fn per_job(job: &Job, metrics: &JobMetrics, is_reported: impl Fn(&&str) -> bool)
         ("finish", metrics.finish),
         ("slowdown", metrics.slowdown),
     ];
-    let fields = fields.into_iter().filter(|(key, _)| is_reported(key)).map(|(key, value)| (key, Answer::Number(value)));
+    let fields =
+        fields.into_iter().filter(|(key, _)| is_reported(key)).map(|(key, value)| (key, Answer::Number(value)));
     let id = ("id", Answer::Verbatim(job.id.clone()));
     let deadline_fields = job.deadline.map(|deadline| {
         let lateness = metrics.finish - deadline.as_secs_f64();

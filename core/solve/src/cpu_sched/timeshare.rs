@@ -44,7 +44,11 @@ fn quantum(params: &JsonInput) -> Result<Value, Problem> {
 }
 
 /// Looks a parameter up by its `name` in exercises, and then by `scenario_name`.
-fn aliased_param<'a>(params: &JsonInput<'a>, name: &str, scenario_name: &str) -> Result<Option<JsonInput<'a>>, Problem> {
+fn aliased_param<'a>(
+    params: &JsonInput<'a>,
+    name: &str,
+    scenario_name: &str,
+) -> Result<Option<JsonInput<'a>>, Problem> {
     params.optional(name)?.map_or_else(|| params.optional(scenario_name), |input| Ok(Some(input)))
 }
 
@@ -64,11 +68,13 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
     let slices = per_level(&slices, levels)?;
     // No job is demoted from the lowest level, so its allotment does not matter.
     let min_allotment = |index: usize| i64::from(index + 1 < levels as usize);
-    let allotment = slices.iter().enumerate().map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
+    let allotment =
+        slices.iter().enumerate().map(|(index, input)| Ok(input.as_integer(min_allotment(index), 65_535)?.max(1)));
     let boost =
         aliased_param(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |input| read_ticks(&input))?;
-    let flag =
-        |name, scenario_name| aliased_param(params, name, scenario_name)?.map_or(Ok(false), |input| input.as_flag()).map(Value::Flag);
+    let flag = |name, scenario_name| {
+        aliased_param(params, name, scenario_name)?.map_or(Ok(false), |input| input.as_flag()).map(Value::Flag)
+    };
     let values = vec![
         ("num_queues", Value::Integer(levels)),
         ("quantum", Value::Durations(quanta)),

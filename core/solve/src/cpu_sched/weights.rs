@@ -7,8 +7,8 @@ use crate::json_input::JsonInput;
 /// A job's weight, both as written in the input and scaled to an integer by a factor common to all jobs.
 #[derive(Clone, Copy)]
 pub(super) struct Weight {
-    /*>>original*/ pub given: f64,
-    /*>>scaled*/ pub whole: u32,
+    pub original: f64,
+    pub scaled: u32,
 }
 
 /// Reads the weight of every job.
@@ -16,7 +16,7 @@ pub(super) fn read_weights(inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(),
     const EXPECTED: &str =
         "a weight above 0, and all together whole numbers up to 1000000 when counted in some 10, 100 or 1000";
     for (job, input) in jobs.iter_mut().zip(inputs) {
-        job.weight.given = input.field("weight", "a number above 0")?.as_positive()?;
+        job.weight.original = input.field("weight", "a number above 0")?.as_positive()?;
     }
     let mut scales = [1.0, 10.0, 100.0, 1_000.0, 10_000.0, 100_000.0].into_iter();
     let to_integer = |weight: f64, scale: f64| {
@@ -24,13 +24,13 @@ pub(super) fn read_weights(inputs: &[JsonInput], jobs: &mut [Job]) -> Result<(),
         let nearest = (scaled + 0.5).floor();
         ((scaled - nearest).abs() < 1e-6 && (1.0..=1e6).contains(&nearest)).then_some(nearest as u32)
     };
-    let fits = |scale: &f64| jobs.iter().all(|job| to_integer(job.weight.given, *scale).is_some());
+    let fits = |scale: &f64| jobs.iter().all(|job| to_integer(job.weight.original, *scale).is_some());
     let Some(scale) = scales.find(fits) else {
-        let invalid_index = jobs.iter().position(|job| to_integer(job.weight.given, 1.0).is_none()).unwrap_or(0);
+        let invalid_index = jobs.iter().position(|job| to_integer(job.weight.original, 1.0).is_none()).unwrap_or(0);
         return Err(inputs[invalid_index].field("weight", "a number above 0")?.mismatch(EXPECTED));
     };
     for job in jobs {
-        job.weight.whole = to_integer(job.weight.given, scale).unwrap_or(1);
+        job.weight.scaled = to_integer(job.weight.original, scale).unwrap_or(1);
     }
     Ok(())
 }

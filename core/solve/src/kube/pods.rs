@@ -77,7 +77,8 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     } else {
         Some(vec![all_but(excluded).map_err(|invalid| to_problem(case, &invalid))?])
     };
-    let when_unsatisfiable = if is_score { WhenUnsatisfiable::ScheduleAnyway } else { WhenUnsatisfiable::DoNotSchedule };
+    let when_unsatisfiable =
+        if is_score { WhenUnsatisfiable::ScheduleAnyway } else { WhenUnsatisfiable::DoNotSchedule };
     let constraints = case.list("constraints")?;
     let pod = harness.add_template(PodTemplate {
         namespace: read::namespace(case)?,

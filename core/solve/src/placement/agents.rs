@@ -25,8 +25,8 @@ pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answe
     if capacity.len() != agents {
         return Err(case.problem_at("capacity", format!("expected {agents} numbers, not {}", capacity.len())));
     }
-    let value_unit = AmountUnit::of(values.iter().flatten());
-    let size_unit = AmountUnit::of(load.iter().flatten().chain(&capacity));
+    let value_unit = AmountUnit::for_amounts(values.iter().flatten());
+    let size_unit = AmountUnit::for_amounts(load.iter().flatten().chain(&capacity));
     let values = values.iter().map(|row| value_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let load = load.iter().map(|row| size_unit.read_all(row)).collect::<Result<Vec<_>, Problem>>()?;
     let capacity = size_unit.read_all(&capacity)?;

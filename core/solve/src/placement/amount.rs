@@ -5,7 +5,7 @@ use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 
 /// The largest integer amount: 2⁵³, up to which all JSON parsers are exact. The sum of a thousand such amounts fits in 63 bits.
-/*>>INTEGER_MAX*/ const WHOLE_MAX: i64 = 1 << 53;
+const INTEGER_MAX: i64 = 1 << 53;
 
 /// The largest amount with decimals.
 const DECIMAL_MAX: f64 = 9e9;
@@ -21,7 +21,7 @@ pub(super) enum AmountUnit {
 
 impl AmountUnit {
     /// Returns `One` if all `amounts` are integers, and otherwise `Millionth`.
-    /*>>for_amounts*/ pub(super) fn of<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a JsonInput<'b>>) -> Self {
+    pub(super) fn for_amounts<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a JsonInput<'b>>) -> Self {
         let decimal = |input: &JsonInput| input.value().as_f64().is_some_and(|number| number != number.trunc());
         if amounts.into_iter().any(decimal) { Self::Millionth } else { Self::One }
     }
@@ -29,7 +29,7 @@ impl AmountUnit {
     /// Reads a non-negative amount as a multiple of this unit.
     pub(super) fn read(self, input: &JsonInput) -> Result<u64, Problem> {
         match self {
-            Self::One => Ok(input.as_integer(0, WHOLE_MAX)? as u64),
+            Self::One => Ok(input.as_integer(0, INTEGER_MAX)? as u64),
             Self::Millionth => {
                 let number = input.as_number()?;
                 let millionths = (number * DECIMAL_SCALE).round();

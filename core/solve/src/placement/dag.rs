@@ -33,7 +33,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let edges = list(case, "edges", EDGES_MAX)?;
     let edges = edges.iter().map(|edge| edge_parts(edge, times.len())).collect::<Result<Vec<_>, Problem>>()?;
-    let unit = AmountUnit::of(times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)));
+    let unit = AmountUnit::for_amounts(times.iter().flatten().chain(edges.iter().map(|(_, _, data)| data)));
     let time = times.iter().map(|row| unit.read_all(row)).collect::<Result<Vec<_>, _>>()?;
     let data = edges.iter().map(|(from, to, data)| Ok((*from, *to, unit.read(data)?)));
     let data = data.collect::<Result<Vec<_>, Problem>>()?;
@@ -49,7 +49,8 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let schedule = dag.heft();
     let to_answer = |amount: u64| unit.to_answer(amount as f64);
     let slot_json = |slot: &Slot| json!([to_answer(slot.start), to_answer(slot.finish), slot.processor]);
-    let slots = schedule.slots.iter().enumerate().map(|(task, scheduled)| ((task + 1).to_string(), slot_json(scheduled)));
+    let slots =
+        schedule.slots.iter().enumerate().map(|(task, scheduled)| ((task + 1).to_string(), slot_json(scheduled)));
     let order: Vec<usize> = schedule.order.iter().map(|task| task + 1).collect();
     Ok(Answer::Record(vec![
         ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.to_answer(rank)).collect())),

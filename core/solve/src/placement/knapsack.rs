@@ -15,11 +15,18 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
         let message = format!("expected as many as there are weights, {}, not {}", weights.len(), profits.len());
         return Err(case.problem_at("profits", message));
     }
-    let weight_unit = AmountUnit::of(weights.iter().chain([&capacity]));
-    let profit_unit = AmountUnit::of(&profits);
-    let found =
-        search::knapsack(weight_unit.read(&capacity)?, &weight_unit.read_all(&weights)?, &profit_unit.read_all(&profits)?, Budget::SECONDS);
+    let weight_unit = AmountUnit::for_amounts(weights.iter().chain([&capacity]));
+    let profit_unit = AmountUnit::for_amounts(&profits);
+    let found = search::knapsack(
+        weight_unit.read(&capacity)?,
+        &weight_unit.read_all(&weights)?,
+        &profit_unit.read_all(&profits)?,
+        Budget::SECONDS,
+    );
     let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
     let selection = best.answer.iter().map(|&taken| super::integer(usize::from(taken))).collect();
-    Ok(Answer::Record(vec![("optimum", profit_unit.to_answer(best.value as f64)), ("selection", Answer::List(selection))]))
+    Ok(Answer::Record(vec![
+        ("optimum", profit_unit.to_answer(best.value as f64)),
+        ("selection", Answer::List(selection)),
+    ]))
 }

@@ -17,7 +17,7 @@ const RESOURCES_MAX: usize = 8;
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let inputs = numbers(case, "items", ITEMS_MAX)?;
-    let unit = AmountUnit::of(inputs.iter().chain([&capacity]));
+    let unit = AmountUnit::for_amounts(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
     let items = unit.read_all(&inputs)?;
     let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&inputs[item]))?;
@@ -58,8 +58,9 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
         }
     }
     // Each resource has its own unit: CPU may have decimals while memory does not.
-    let unit =
-        |resource: usize| AmountUnit::of(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]));
+    let unit = |resource: usize| {
+        AmountUnit::for_amounts(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]))
+    };
     let units: Vec<AmountUnit> = (0..capacity.len()).map(unit).collect();
     let read = |amounts: &[JsonInput]| -> Result<Vec<u64>, Problem> {
         units.iter().zip(amounts).map(|(unit, amount)| unit.read(amount)).collect()
@@ -108,7 +109,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
     for resource in ["cpu", "mem"] {
         let available = column(&node_inputs, resource)?;
         let requested = column(&item_inputs, resource)?;
-        let unit = AmountUnit::of(available.iter().chain(&requested));
+        let unit = AmountUnit::for_amounts(available.iter().chain(&requested));
         for (capacity, available) in capacities.iter_mut().zip(&available) {
             capacity.push(unit.read(available)?);
         }
@@ -117,7 +118,7 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
         }
     }
     let costs = column(&node_inputs, "cost")?;
-    let unit = AmountUnit::of(&costs);
+    let unit = AmountUnit::for_amounts(&costs);
     let nodes = capacities.into_iter().zip(&costs);
     let nodes = nodes.map(|(capacity, cost)| Ok(Node { capacity, cost: unit.read(cost)? }));
     let nodes = nodes.collect::<Result<Vec<_>, Problem>>()?;

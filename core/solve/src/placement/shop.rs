@@ -26,7 +26,7 @@ pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let jobs = jobs.iter().map(|job| job.iter().map(|operation| parts(operation, machines)).collect());
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
-    let unit = AmountUnit::of(jobs.iter().flatten().map(|(_, time)| time));
+    let unit = AmountUnit::for_amounts(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
     let mut read = |(machine, time): &(usize, JsonInput)| {
         let time = unit.read(time)?;

@@ -1,7 +1,7 @@
 //! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and handles the events in `when`.
 
 use super::paxos::proposal;
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, name_of, suffix};
 use serde_json::{Value, json};
 use switchyard_consensus::multi_paxos::{Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write};
 use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -16,13 +16,13 @@ const INSTANCES_MAX: u64 = 10_000;
 struct Case {
     servers: ServerNumbers,
     /// The highest instance number that the case may use.
-    /*>>max_instance*/ max: u64,
+    max_instance: u64,
 }
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let initial = case.field("given", "an object")?;
     let compacted = Index(initial.count_or("compacted", 0)?);
-    let reader = Case { servers: ServerNumbers::from_voters(case)?, max: compacted.0 + INSTANCES_MAX };
+    let reader = Case { servers: ServerNumbers::from_voters(case)?, max_instance: compacted.0 + INSTANCES_MAX };
     let servers = &reader.servers;
     let mut disk = Storage::default();
     disk.write(Write::Promise(initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
@@ -36,7 +36,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         server.replica.state.learn(index, entry(value.as_text()?));
     }
     let role = initial.choice("role", &ROLES)?;
-    server.step(|replica, out| replica.assume(role, out));
+    server.step(|replica, out| replica.assume_role(role, out));
     for event in case.events("when")? {
         match event.text("type")? {
             "ElectionTimeout" => server.fire(Timer::Failure),
@@ -57,7 +57,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let disk = &server.boot.storage;
     let chosen = server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
     Ok(answer(&json!({
-        "role": word_of(&ROLES, &status.role),
+        "role": name_of(&ROLES, &status.role),
         "promised": servers.ballot_json(disk.promised),
         "accepted": reader.proposals(disk.instances_from(Index::ZERO).map(|(index, instance)| (index, instance.ballot, instance.entry))),
         "chosen": chosen.map(|(index, instance)| (index.to_string(), command(instance.entry))).collect::<Value>(),
@@ -69,8 +69,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 impl Case {
     fn instances<'a>(&self, input: &JsonInput<'a>, key: &str) -> ReadResult<Vec<(Index, JsonInput<'a>)>> {
         let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
-            Ok(index) if (1..=self.max).contains(&index) => Ok((Index(index), value)),
-            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max))),
+            Ok(index) if (1..=self.max_instance).contains(&index) => Ok((Index(index), value)),
+            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max_instance))),
         };
         input.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
@@ -84,7 +84,7 @@ impl Case {
 
     fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
-        let instance = || event.integer("instance", 1, self.max as i64).map(|index| Index(index as u64));
+        let instance = || event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64));
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {
@@ -111,21 +111,24 @@ impl Case {
     fn message_json(&self, message: &Message<String, ()>) -> Vec<Value> {
         let ballot_json = |ballot: &Ballot| self.servers.ballot_json(*ballot);
         vec![match message {
-            Message::Prepare { ballot, first } => json!({"type": "Prepare", "ballot": ballot_json(ballot), "first": first}),
+            Message::Prepare { ballot, first } => {
+                json!({"type": "Prepare", "ballot": ballot_json(ballot), "first": first})
+            }
             Message::Promise { ballot, report } => {
                 let accepted =
                     self.proposals(report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)));
                 json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": accepted})
             }
             Message::Accept { ballot, first, entries, .. } => {
-                let accept_json =
-                    |(instance, value)| json!({"type": "Accept", "ballot": ballot_json(ballot), "instance": instance, "value": value});
+                let accept_json = |(instance, value)| json!({"type": "Accept", "ballot": ballot_json(ballot), "instance": instance, "value": value});
                 return (first.0..).zip(entries.iter().map(command)).map(accept_json).collect();
             }
             Message::Accepted { ballot, first, .. } => {
                 json!({"type": "Accepted", "ballot": ballot_json(ballot), "instance": first})
             }
-            Message::Commit { ballot, commit } => json!({"type": "Commit", "ballot": ballot_json(ballot), "commit": commit}),
+            Message::Commit { ballot, commit } => {
+                json!({"type": "Commit", "ballot": ballot_json(ballot), "commit": commit})
+            }
             Message::Learn { first } => json!({"type": "Learn", "first": first}),
             Message::Values(values) => {
                 let instances = (values.previous.next().0..).map(|index| index.to_string());

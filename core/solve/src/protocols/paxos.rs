@@ -75,6 +75,8 @@ fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
         Synod::Accept { ballot, value } => json!({"type": "Accept", "ballot": ballot_json(ballot), "value": value}),
         Synod::Accepted { ballot } => json!({"type": "Accepted", "ballot": ballot_json(ballot)}),
         Synod::Chosen { value } => json!({"type": "Chosen", "value": value}),
-        Synod::Nack { ballot, promised } => json!({"type": "Nack", "ballot": ballot_json(ballot), "promised": ballot_json(promised)}),
+        Synod::Nack { ballot, promised } => {
+            json!({"type": "Nack", "ballot": ballot_json(ballot), "promised": ballot_json(promised)})
+        }
     }
 }

@@ -60,7 +60,10 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         output["log"] = json!(commands(&server.replica.log.suffix_after(Index::ZERO)));
         output["commit"] = json!(server.replica.log.commit());
         let non_primary_role = if view.backups.contains(id) { "backup" } else { "spare" };
-        (if view.primary == Some(id) { "primary" } else { non_primary_role }, Timer::Hold(server.replica.lease.granted_ping))
+        (
+            if view.primary == Some(id) { "primary" } else { non_primary_role },
+            Timer::Hold(server.replica.lease.granted_ping),
+        )
     };
     output["role"] = json!(role);
     output["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
@@ -83,7 +86,9 @@ impl Host {
         servers.0.retain(|number| *number != 0);
         servers.0.push(0);
         let option = |key, default, max| {
-            case.field_or("options", default, |options| options.field_or(key, default, |value| value.as_integer(0, max)))
+            case.field_or("options", default, |options| {
+                options.field_or(key, default, |value| value.as_integer(0, max))
+            })
         };
         let params = Params {
             lease: Duration(option("leaseMs", 100, NUMBER_MAX)? as u64),
@@ -94,8 +99,11 @@ impl Host {
         let id = servers.read_id_field(case, "self")?;
         let view = view(&servers, &initial)?;
         let is_service = servers.number(id) == 0;
-        let is_complete =
-            if is_service { initial.field_or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
+        let is_complete = if is_service {
+            initial.field_or("acked", false, JsonInput::as_flag)?
+        } else {
+            view.members().contains(id)
+        };
         let durable = Durable { view, synced_view: if is_complete { view.number } else { Term(0) }, start_count: 0 };
         let server = Server::new(id, &servers, params, (durable, journal(initial.commands("log")?)));
         let mut host =
@@ -159,7 +167,7 @@ impl Host {
             "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
                 self.due.clear();
-self.pending_writes.clear();
+                self.pending_writes.clear();
                 self.server.restart();
             }
             _ => self.server.receive(self.message(event)?, self.servers.read_id_field(event, "from")?),

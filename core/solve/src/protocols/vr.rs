@@ -1,6 +1,6 @@
 //! The exercise `vr/vectors`, on Viewstamped Replication. As in a simulation, requests pass the client table before they reach the replica.
 
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry, name_of, suffix};
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};
 use switchyard_consensus::{Admission, Entries, Index, Payload, Protocol as _, Role, SessionId, Sessions, Stamp};
@@ -45,8 +45,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let commit = Index(initial.count_or("commit", 0)?);
     let numbers = Numbers { starts: 1, view, last_normal_view: initial.count_or("lastNormalView", view)? };
     server.replica.mode = initial.choice("status", &MODES)?;
-server.replica.numbers = numbers;
-server.boot.storage.0 = numbers;
+    server.replica.numbers = numbers;
+    server.boot.storage.0 = numbers;
     server.replica.log.append(initial.commands("log")?);
     server.step(|replica, out| _ = replica.log.execute(commit, out));
     let mut clients = Clients::default();
@@ -62,7 +62,7 @@ server.boot.storage.0 = numbers;
     }
     let replica = &server.replica;
     Ok(answer(&json!({
-        "status": word_of(&MODES, &replica.mode),
+        "status": name_of(&MODES, &replica.mode),
         "view": replica.numbers.view,
         "lastNormalView": replica.numbers.last_normal_view,
         "log": commands(&replica.log.suffix_after(Index::ZERO)),
@@ -73,7 +73,7 @@ server.boot.storage.0 = numbers;
 }
 
 /// The offset added to a case's nonces. A replica's nonce counts its starts, so it is at least 2 after a restart.
-/*>>NONCE_OFFSET*/ const NONCE: u64 = 2;
+const NONCE_OFFSET: u64 = 2;
 
 /// Applies `event` and returns the responses to clients.
 fn step(
@@ -98,7 +98,7 @@ fn step(
         "ViewChangeTimeout" => server.fire(Timer::Failure),
         "HeartbeatTimeout" => server.fire(Timer::Heartbeat),
         "Restart" => {
-            server.boot.storage.0.starts = event.count("nonce")? + NONCE - 1;
+            server.boot.storage.0.starts = event.count("nonce")? + NONCE_OFFSET - 1;
             server.restart();
             *clients = Clients::default();
         }
@@ -134,10 +134,10 @@ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
         "StartView" => Message::StartView { view: view?, state: state(Index::ZERO)? },
         "GetState" => Message::GetState { view: view?, op: op? },
         "NewState" => Message::NewState { view: view?, state: state(event.index("first")?.previous())? },
-        "Recovery" => Message::Recovery { view: event.count_or("view", 0)?, nonce: nonce? + NONCE },
+        "Recovery" => Message::Recovery { view: event.count_or("view", 0)?, nonce: nonce? + NONCE_OFFSET },
         "RecoveryResponse" => {
             let state = event.field_or("log", None, |_| state(Index::ZERO).map(Some))?;
-            Message::RecoveryResponse { view: view?, nonce: nonce? + NONCE, state }
+            Message::RecoveryResponse { view: view?, nonce: nonce? + NONCE_OFFSET, state }
         }
         _ => return event.unknown_event(),
     })
@@ -166,10 +166,10 @@ fn message_json(message: &Message<String, ()>) -> Value {
             with_state(Some(state), json!({"type": "NewState", "view": view, "first": state.log.previous.next()}))
         }
         Message::Recovery { view, nonce } => {
-            json!({"type": "Recovery", "view": view, "nonce": nonce.saturating_sub(NONCE)})
+            json!({"type": "Recovery", "view": view, "nonce": nonce.saturating_sub(NONCE_OFFSET)})
         }
         Message::RecoveryResponse { view, nonce, state } => {
-            with_state(state.as_ref(), json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE}))
+            with_state(state.as_ref(), json!({"type": "RecoveryResponse", "view": view, "nonce": nonce - NONCE_OFFSET}))
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The exercises `zab/vectors` and `zab/election`, on ZooKeeper's atomic broadcast. A transaction's command is its zxid, as JSON.
 
 use super::script::Cluster;
-use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, suffix, word_of};
+use super::{Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, name_of, suffix};
 use serde_json::{Value, json};
 use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
 use switchyard_consensus::{Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -27,11 +27,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         last_zxid: last,
     };
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
-    let leader =
-        initial.choice("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.read_id_field(&initial, "leader") });
+    let leader = initial
+        .choice("role", &ROLES)?
+        .map(|leads| if leads { Ok(id) } else { servers.read_id_field(&initial, "leader") });
     let phase = initial.choice("phase", &PHASES)?;
     let commit = Index(initial.count_or("commit", 0)?);
-    server.replica.assume(leader.transpose()?, phase, commit, servers.read_replica_set(&initial, "followers")?);
+    server.replica.assume_state(leader.transpose()?, phase, commit, servers.read_replica_set(&initial, "followers")?);
     // A case's `AckNewLeader` does not identify a history, so assume the one last sent to that follower.
     let mut offered = vec![Index::ZERO; servers.0.len()];
     for event in case.events("when")? {
@@ -59,8 +60,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let status = server.replica.status();
     let disk = &server.boot.storage;
     Ok(answer(&json!({
-        "role": word_of(&ROLES, &status.leader.map(|leader| leader == id)),
-        "phase": word_of(&PHASES, &server.replica.phase),
+        "role": name_of(&ROLES, &status.leader.map(|leader| leader == id)),
+        "phase": name_of(&PHASES, &server.replica.phase),
         "leader": status.leader.map(|leader| servers.number(leader)),
         "acceptedEpoch": disk.accepted_epoch,
         "currentEpoch": disk.current_epoch,
@@ -73,7 +74,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
 pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
     let list = case.list("servers")?;
     let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<ReadResult<Vec<_>>>()?;
-    let servers = ServerNumbers::of(&numbers, &case.field("servers", "a list")?)?;
+    let servers = ServerNumbers::from_inputs(&numbers, &case.field("servers", "a list")?)?;
     let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
     for input in &list {
         let id = servers.read_id_field(input, "id")?;

@@ -151,7 +151,9 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
 pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
     let highest = times[0];
     let lowest = times[times.len() - 1];
-    let list = |metric: fn(&(f64, f64)) -> f64| Answer::List(times.iter().map(|times| Answer::Number(metric(times))).collect());
+    let list = |metric: fn(&(f64, f64)) -> f64| {
+        Answer::List(times.iter().map(|times| Answer::Number(metric(times))).collect())
+    };
     Answer::Record(vec![
         ("rho", Answer::Number(load)),
         ("W_high", Answer::Number(highest.0)),

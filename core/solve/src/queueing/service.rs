@@ -69,7 +69,8 @@ impl ServiceDistribution {
                 }
             }
             "erlang" => {
-                let phases_key = ["k", "shape", "phases", "stages"].into_iter().find(|key| input.value().get(key).is_some());
+                let phases_key =
+                    ["k", "shape", "phases", "stages"].into_iter().find(|key| input.value().get(key).is_some());
                 let phases = input.integer(phases_key.unwrap_or("k"), 1, PHASES_MAX)?;
                 Self::Erlang { phases, mean: input.positive("mean")? }
             }

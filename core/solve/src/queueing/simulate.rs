@@ -63,7 +63,7 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             let sources: Vec<_> = classes.iter().map(|class| (class.arrival_rate, &class.service)).collect();
             let policy = if *preemptive { "priority_preemptive" } else { "priority" };
             let meter = plan.run(case, &sources, 1, policy)?;
-            let times = (0..classes.len() as u16).map(|class| meter.of_class(ClassId(class)));
+            let times = (0..classes.len() as u16).map(|class| meter.class_means(ClassId(class)));
             Ok(class_metrics(meter.load(), &times.collect::<Vec<_>>()))
         }
         Station::Bounded { .. } | Station::Unlimited { .. } => {
@@ -119,7 +119,13 @@ impl Plan {
         }
     }
 
-    fn source(&self, class_index: usize, rate: f64, service: &ServiceDistribution, scale: f64) -> Result<Source, String> {
+    fn source(
+        &self,
+        class_index: usize,
+        rate: f64,
+        service: &ServiceDistribution,
+        scale: f64,
+    ) -> Result<Source, String> {
         let length =
             |units: f64| Duration::from_secs_f64(units * scale).ok_or_else(|| "a service time is too long".to_owned());
         let distribution = match *service {
@@ -157,7 +163,12 @@ impl Plan {
     }
 
     /// Builds a source with an explicit task list, for a distribution that scenarios do not support.
-    fn listed_source(&self, class_index: usize, rate: f64, work: impl Fn(&mut Rng) -> Duration) -> Result<Source, String> {
+    fn listed_source(
+        &self,
+        class_index: usize,
+        rate: f64,
+        work: impl Fn(&mut Rng) -> Duration,
+    ) -> Result<Source, String> {
         let mut rng = Rng::stream(self.seed, &format!("phases/{class_index}"));
         let mut arrivals = ArrivalSampler::new(&Arrivals::Poisson { rate })?;
         let mut now = Time::ZERO;
@@ -258,7 +269,7 @@ impl Meter {
     }
 
     /// Returns the mean time in the system and the mean wait of `class`, or zeros if it has no jobs.
-    /*>>class_means*/ fn of_class(&self, class: ClassId) -> (f64, f64) {
+    fn class_means(&self, class: ClassId) -> (f64, f64) {
         let jobs: Vec<_> = self.jobs.iter().filter(|job| job.class == class).copied().collect();
         let part = Self { jobs, ..*self };
         if part.jobs.is_empty() { (0.0, 0.0) } else { (part.time(), part.wait()) }

@@ -156,7 +156,8 @@ impl RaftHarness {
         let is_last = |name: &str| ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word));
         let find = |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
         let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
-        let Some((name, hint)) = explicit_hint.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
+        let Some((name, hint)) =
+            explicit_hint.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
         else {
             return Ok(None);
         };

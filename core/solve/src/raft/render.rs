@@ -28,7 +28,10 @@ pub(super) fn server(harness: &RaftHarness) -> Answer {
     };
     let reply = harness.sent.iter().find(|(to, message)| harness.last_sender == Some(*to) && is_reply(message));
     let read = |(request_id, index): &(usize, Index)| {
-        Answer::Record(vec![("ctx", Answer::Verbatim(harness.read_contexts[*request_id].clone())), ("index", number(index.0))])
+        Answer::Record(vec![
+            ("ctx", Answer::Verbatim(harness.read_contexts[*request_id].clone())),
+            ("index", number(index.0)),
+        ])
     };
     Answer::Record(vec![
         ("role", text(role)),

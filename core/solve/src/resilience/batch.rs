@@ -31,7 +31,9 @@ pub(crate) fn gang_admit(case: &JsonInput) -> SolveResult {
             let mut unlisted_members: Vec<_> = gangs.iter().map(|gang| gang.members).collect();
             for pod in case.short_list("pods")? {
                 let index = name_index(&pod, &names, "the name of a gang")?;
-                unlisted_members[index] = unlisted_members[index].checked_sub(1).ok_or_else(|| pod.problem("its gang has no more members"))?;
+                unlisted_members[index] = unlisted_members[index]
+                    .checked_sub(1)
+                    .ok_or_else(|| pod.problem("its gang has no more members"))?;
                 order.push(index);
             }
             Admission::Members(&order)
@@ -106,5 +108,8 @@ pub(crate) fn late(case: &JsonInput) -> SolveResult {
     let copy = rule.copy(&tasks, case.read_or("copies", JsonInput::as_quantity, 0)?).filter(|_| !is_asker_slow);
     let time_left = |task: &Running| if task.progress > 0.0 { super::number(task.left()) } else { Answer::Null };
     let time_left = fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), time_left(task)));
-    record([("leftS", Answer::Map(time_left.collect())), ("copy", copy.map_or(Answer::Null, |index| word(&fields[index].0)))])
+    record([
+        ("leftS", Answer::Map(time_left.collect())),
+        ("copy", copy.map_or(Answer::Null, |index| word(&fields[index].0))),
+    ])
 }

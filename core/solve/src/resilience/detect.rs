@@ -1,6 +1,6 @@
 //! Failure detectors.
 
-use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time, word};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time, word};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_policies::detect::gossip::Row;
@@ -25,7 +25,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor = Accrual::new(
-        read_leaf_policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values(),
+        read_mapped_policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values(),
     );
     let mut clock = Time::ZERO;
     let mut values = Vec::new();
@@ -43,7 +43,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn chen(case: &JsonInput) -> SolveResult {
     let detector =
-        read_leaf_policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?
+        read_mapped_policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?
             .build();
     let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
     let mut clock = Time::ZERO;
@@ -60,8 +60,10 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         suspected_from = monitor.deadline().max(now.0 as f64);
         Ok(millis(monitor.deadline()))
     })?;
-    suspected
-        .extend((suspected_from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(suspected_from), Answer::Null]));
+    suspected.extend(
+        (suspected_from < case.read("untilMs", JsonInput::as_amount)? * 1e3)
+            .then(|| vec![millis(suspected_from), Answer::Null]),
+    );
     record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
 }
 
@@ -83,7 +85,8 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
     let self_name = case.text("self")?;
     let mut announcements = Vec::new();
     let mut members = BTreeMap::new();
-    let mut self_belief = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
+    let mut self_belief =
+        Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
@@ -119,9 +122,10 @@ pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
         let event = event.as_row(2)?;
         let now = event[0].advance_clock(&mut clock)?;
         if event[1].value() == "look" {
-            polls.push(list(table.iter().filter(|(_, row)| row.is_alive(now, fail_timeout.min(forget_timeout))), |(name, _)| {
-                word(name)
-            }));
+            polls.push(list(
+                table.iter().filter(|(_, row)| row.is_alive(now, fail_timeout.min(forget_timeout))),
+                |(name, _)| word(name),
+            ));
             continue;
         }
         for (name, counter) in event[1].fields()? {

@@ -45,14 +45,17 @@ fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
     let mut policy =
-        super::read_leaf_policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
+        super::read_mapped_policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
             .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
             .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
     let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
     let invalid_rule = || rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
     let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
-    for (index, bound) in Some(&bounds).filter(|bounds| (1..=2).contains(&bounds.len())).ok_or_else(invalid_rule)?.iter().enumerate() {
-        let value: f64 = bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(invalid_rule)?;
+    for (index, bound) in
+        Some(&bounds).filter(|bounds| (1..=2).contains(&bounds.len())).ok_or_else(invalid_rule)?.iter().enumerate()
+    {
+        let value: f64 =
+            bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(invalid_rule)?;
         let result = match index {
             0 => policy.set("failures", Value::Integer((value as i64).saturating_sub(bound.starts_with('=').into()))),
             _ => policy.set("ratio", Value::Real(value)),
@@ -77,7 +80,8 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
         return Some(());
     }
     let words = || text.split([' ', ',', '(', ')']);
-    let outcome = |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|candidate| *candidate == word);
+    let outcome =
+        |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|candidate| *candidate == word);
     let outcomes: Vec<_> = words().filter_map(outcome).map(|index| index >= 2).take(100).collect();
     let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
     (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;

@@ -1,6 +1,6 @@
 //! Retry budgets, resilience4j's breaker, and adaptive concurrency.
 
-use super::{Answer, JsonInput, SolveResult, list, number, read_leaf_policy, record, time, word};
+use super::{Answer, JsonInput, SolveResult, list, number, read_mapped_policy, record, time, word};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Gather as _;
@@ -24,7 +24,7 @@ pub(crate) fn budget(case: &JsonInput) -> SolveResult {
 }
 
 fn finagle(case: &JsonInput) -> SolveResult {
-    let mut gate = read_leaf_policy::<Guard>(
+    let mut gate = read_mapped_policy::<Guard>(
         "finagle_budget",
         Some(case),
         "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share",
@@ -47,7 +47,7 @@ fn finagle(case: &JsonInput) -> SolveResult {
 
 fn grpc(case: &JsonInput) -> SolveResult {
     let mut gate = grpc_budget::Throttle::new(
-        read_leaf_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
+        read_mapped_policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
     );
     let now = Time::ZERO;
     let mut may_retry = Vec::new();
@@ -62,7 +62,7 @@ fn grpc(case: &JsonInput) -> SolveResult {
 
 fn envoy(case: &JsonInput) -> SolveResult {
     let policy =
-        read_leaf_policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
+        read_mapped_policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
     let mut gate = envoy_budget::Budget::new(policy.values());
     let in_flight = case.read("active", JsonInput::as_quantity)? + case.read("pending", JsonInput::as_quantity)?;
     let call =
@@ -76,7 +76,7 @@ fn envoy(case: &JsonInput) -> SolveResult {
 pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
-    let mut gate = read_leaf_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
+    let mut gate = read_mapped_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
     let mut clock = Time::ZERO;
     let calls = case.map_list("calls", |call| {
         let call = call.as_row(2)?;
@@ -110,7 +110,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
 pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
     let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
     let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
-        let mut gate = read_leaf_policy::<Guard>("aimd", Some(case), names)?.build();
+        let mut gate = read_mapped_policy::<Guard>("aimd", Some(case), names)?.build();
         case.map_list("samples", |sample| {
             let now = Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?;
             let ok = !sample.read_or("dropped", JsonInput::as_flag, false)?;
@@ -123,7 +123,7 @@ pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
             Ok(gate.limit().unwrap_or(0))
         })
     } else {
-        let mut gate = gradient::Gradient::new(read_leaf_policy::<Guard>("gradient", Some(case), names)?.values());
+        let mut gate = gradient::Gradient::new(read_mapped_policy::<Guard>("gradient", Some(case), names)?.values());
         case.map_list("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
     };
     record([("limits", list(limits?, number))])

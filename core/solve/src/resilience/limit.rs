@@ -1,6 +1,6 @@
 //! Exercises on rate limiters and active queue management.
 
-use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time};
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket};
 
@@ -11,7 +11,7 @@ fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
 
 pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
     let mut bucket =
-        Bucket::new(read_leaf_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
+        Bucket::new(read_mapped_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
     let mut clock = Time::ZERO;
     let taken = case.map_list("arrivals", |arrival| {
         let row = if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
@@ -25,7 +25,7 @@ pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
-    let mut bucket = read_leaf_policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
+    let mut bucket = read_mapped_policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
     let departure = |now| {
         bucket.admit(&Arrival { now, ..Arrival::default() }).map_or(Answer::Null, |delay| millis(now.0 as f64 + delay))
     };
@@ -34,7 +34,7 @@ pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
     let mut gcra = Gcra::new(
-        read_leaf_policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values(),
+        read_mapped_policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values(),
     );
     let early_by: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
     record([
@@ -46,7 +46,7 @@ pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn red(case: &JsonInput) -> SolveResult {
     let mut red = Red::new(
-        read_leaf_policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values(),
+        read_mapped_policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values(),
     );
     let draws = case.map_list("draws", JsonInput::as_share)?;
     let mut drawn = 0;
@@ -70,7 +70,7 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
 }
 
 pub(crate) fn codel(case: &JsonInput) -> SolveResult {
-    let mut codel = read_leaf_policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
+    let mut codel = read_mapped_policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
     let arrivals = times(case, "arrivals")?;
     let mut next = 0;
     let mut dropped = Vec::new();

@@ -1,6 +1,6 @@
 //! Outlier ejection.
 
-use super::{Answer, JsonInput, SolveResult, list, number, read_leaf_policy, record, time, word};
+use super::{Answer, JsonInput, SolveResult, list, number, read_mapped_policy, record, time, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
@@ -11,7 +11,7 @@ const EFFORT_MAX: u64 = 10_000_000;
 
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
-    let policy = read_leaf_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
+    let policy = read_mapped_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
     let hosts = case.integer("hosts", 1, 10_000)?;
     let until = case.read("untilMs", JsonInput::as_millis)?;
     let mut clock = Time::ZERO;
@@ -38,7 +38,7 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
 
 pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
     let deviations = case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
-    let policy = read_leaf_policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
+    let policy = read_mapped_policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
         .with("deviations", Value::Real(deviations));
     let counts = case.map_list("hosts", |host| {
         let row = host.as_row(2)?;

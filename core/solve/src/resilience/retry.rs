@@ -1,6 +1,6 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
-use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_leaf_policy, record, time};
+use super::{Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{Retry, Turn};
@@ -12,7 +12,7 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
     let kind = case.field("policy", "a text")?.as_one_of(&["fixed", "exponential", "full", "equal", "decorrelated"])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
     let mut policy =
-        read_leaf_policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
+        read_mapped_policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
     if kind > 0 && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
@@ -55,7 +55,7 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
         }
     };
     let copies = case.map_list("answers", copy)?;
-    let mut policy = read_leaf_policy::<Retry>("hedge", Some(case), "!delayMs:delay")?;
+    let mut policy = read_mapped_policy::<Retry>("hedge", Some(case), "!delayMs:delay")?;
     policy
         .set("attempts", Value::Integer(copies.len() as i64))
         .map_err(|message| case.problem_at("answers", message))?;

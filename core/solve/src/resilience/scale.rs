@@ -76,7 +76,8 @@ pub(crate) fn vpa(case: &JsonInput) -> SolveResult {
     let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
     let containers = case.read_or("containers", JsonInput::as_positive_count, 1)?;
     let minimum = case.read_or("minimum", JsonInput::as_amount, 0.0)? / f64::from(containers);
-    let recommendation = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
+    let recommendation =
+        vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
     let [target, lower, upper] = [recommendation.target, recommendation.lower, recommendation.upper].map(Answer::Exact);
     record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
@@ -141,8 +142,9 @@ pub(crate) fn nodes_down(case: &JsonInput) -> SolveResult {
             };
             let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
             let movable = node.read_or("movable", JsonInput::as_flag, true)?;
-            let mut since =
-                before.binary_search_by(|entry| entry.0.cmp(&name)).map_or(Unneeded::default(), |index| before[index].1);
+            let mut since = before
+                .binary_search_by(|entry| entry.0.cmp(&name))
+                .map_or(Unneeded::default(), |index| before[index].1);
             if rule.observe(&mut since, (now, last_add), utilisation, || movable)
                 && let Err(index) = removed_names.binary_search(&name)
             {

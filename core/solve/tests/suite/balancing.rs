@@ -18,12 +18,12 @@ use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
 /// A balancer outside a simulation.
-/*>>Harness*/ struct Bench {
+struct Harness {
     balancer: Box<dyn Balancer>,
     rng: Rng,
 }
 
-impl Bench {
+impl Harness {
     fn new(policy: &str) -> Self {
         Self { balancer: BalancePolicy::new(policy).unwrap().build(), rng: Rng::stream(1, "bench") }
     }
@@ -56,8 +56,8 @@ fn without(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
 
 const KEYS: u32 = 4_000;
 
-/*>>key_owners*/ fn homes(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
-    let mut harness = Bench::new(policy);
+fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
+    let mut harness = Harness::new(policy);
     (0..KEYS).map(|key| harness.pick(key, nodes)).collect()
 }
 
@@ -81,11 +81,12 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
         let all = nodes(n);
         let grown = nodes(n + 1);
         for policy in ["ketama", "rendezvous", "jump_hash"] {
-            let before = homes(policy, &all);
+            let before = key_owners(policy, &all);
             // Jump hash can only remove the last bucket.
             let removed = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
-            let (forced, others) = moves(&before, &homes(policy, &without(&all, removed)), |from, _| from == removed);
-            let (taken, shuffled) = moves(&before, &homes(policy, &grown), |_, to| to == usize::from(n));
+            let (forced, others) =
+                moves(&before, &key_owners(policy, &without(&all, removed)), |from, _| from == removed);
+            let (taken, shuffled) = moves(&before, &key_owners(policy, &grown), |_, to| to == usize::from(n));
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
             // Ring points are random too: with 160 points, a node's share deviates by about 8 percent.
@@ -102,17 +103,18 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
 fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     let all = nodes(10);
     let extra = |policy: &str, removed: usize| {
-        moves(&homes(policy, &all), &homes(policy, &without(&all, removed)), |from, _| from == removed).1
+        moves(&key_owners(policy, &all), &key_owners(policy, &without(&all, removed)), |from, _| from == removed).1
     };
     assert!((0.0001..0.005).contains(&extra("maglev", 5)), "{}", extra("maglev", 5));
     assert!((0.01..0.15).contains(&extra("ring_hash", 5)), "{}", extra("ring_hash", 5));
-    let (moved_share, _) = moves(&homes("modulo_hash", &all), &homes("modulo_hash", &without(&all, 9)), |_, _| true);
+    let (moved_share, _) =
+        moves(&key_owners("modulo_hash", &all), &key_owners("modulo_hash", &without(&all, 9)), |_, _| true);
     assert!(near(moved_share, 0.9, KEYS.into()), "{moved_share}");
     // A node that is only marked down keeps its ring points, so no other key moves.
     let mut down = all.clone();
     down[5].up = false;
     down[5].eligible = false;
-    let (_, others) = moves(&homes("ring_hash", &all), &homes("ring_hash", &down), |from, _| from == 5);
+    let (_, others) = moves(&key_owners("ring_hash", &all), &key_owners("ring_hash", &down), |from, _| from == 5);
     assert_eq!(others, 0.0);
 }
 
@@ -158,7 +160,7 @@ fn maglev_moves_as_little_as_was_measured() {
 }
 
 /// The length of the hash ring, 2⁶⁴.
-/*>>RING_LENGTH*/ const ROUND: f64 = 18_446_744_073_709_551_616.0;
+const RING_LENGTH: f64 = 18_446_744_073_709_551_616.0;
 
 /// Each of 50 hosts gets a share equal to the length of its arcs. The standard deviation falls with the square root of the points per host.
 #[test]
@@ -175,9 +177,9 @@ fn ring_imbalance_is_the_inverse_square_root_of_points_per_host() {
             .collect();
         assert_eq!(ring.len(), 50 * points);
         let mut loads = [0.0; 50];
-        let mut last = ring[ring.len() - 1].0 - ROUND;
+        let mut last = ring[ring.len() - 1].0 - RING_LENGTH;
         for (at, host) in ring {
-            loads[host] += (at - last) / ROUND * 50.0;
+            loads[host] += (at - last) / RING_LENGTH * 50.0;
             last = at;
         }
         let sd = (loads.iter().map(|load| (load - 1.0) * (load - 1.0)).sum::<f64>() / 50.0).sqrt();
@@ -231,7 +233,7 @@ proptest! {
     /// Mirrokni, Thorup and Zadimoghaddam (2018): no sequence of starts and completions puts a server above the load bound.
     #[test]
     fn bounded_loads_are_never_exceeded(n in 1..9_u16, ends in proptest::collection::vec((0..40_u32, 0..3_u8), 1..200)) {
-        let mut harness = Bench::new("bounded_load");
+        let mut harness = Harness::new("bounded_load");
         let mut nodes = nodes(n);
         for (key, end) in ends {
             let tasks = nodes.iter().map(|node| node.active).sum::<u32>() + 1;
@@ -332,7 +334,10 @@ script: [{at: 1s, submit: {class: sessions, work: 1s}}, {at: 2s, submit: {class:
         [0, 1, 2, 3, 4].map(|task| key_and_node(task).0),
         [named("ann"), named("bob"), named("数据"), named("数据"), None]
     );
-    assert_eq!([key_and_node(5), key_and_node(6), key_and_node(7), key_and_node(3)], [key_and_node(0), key_and_node(1), key_and_node(1), key_and_node(2)]);
+    assert_eq!(
+        [key_and_node(5), key_and_node(6), key_and_node(7), key_and_node(3)],
+        [key_and_node(0), key_and_node(1), key_and_node(1), key_and_node(2)]
+    );
     assert_eq!(world.tally().moved, 0);
 }
 

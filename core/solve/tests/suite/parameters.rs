@@ -15,7 +15,7 @@ fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
         .remove(0)
 }
 
-/*>>note_paths*/ fn noted(answer: &Value) -> Vec<&str> {
+fn note_paths(answer: &Value) -> Vec<&str> {
     answer["notes"].as_array().into_iter().flatten().filter_map(|note| note["path"].as_str()).collect()
 }
 
@@ -34,7 +34,7 @@ fn context_switch_delays_every_policy() {
         let answer = answer(policy, &params, &[(0, 3), (3, 3)]);
         let end = if policy == "lottery" { &answer["finish"][1]["finish"] } else { &answer["makespan"] };
         assert_eq!(end, &json!(8), "{policy}: {answer}");
-        assert!(noted(&answer).is_empty(), "{policy}: {answer}");
+        assert!(note_paths(&answer).is_empty(), "{policy}: {answer}");
     }
 }
 
@@ -51,7 +51,7 @@ fn context_switch_delays_periodic_jobs() {
     let answer = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     assert_eq!(answer["trace_start_end_task_job"], json!([[0, 2, 0, 1], [3, 4, 1, 1]]));
     assert_eq!(&answer["jobs"][1]["missed"], &json!(true));
-    assert_eq!(noted(&answer), vec!["cases[0].params.servers"]);
+    assert_eq!(note_paths(&answer), vec!["cases[0].params.servers"]);
 }
 
 #[test]
@@ -65,13 +65,13 @@ fn unread_parameter_gets_a_note() {
         let jobs = [(0, 3), (1, 1)];
         let with = answer(policy, &json!({key: value}), &jobs);
         let without = answer(policy, &json!({}), &jobs);
-        assert_eq!(noted(&with), [format!("cases[0].params.{key}")]);
+        assert_eq!(note_paths(&with), [format!("cases[0].params.{key}")]);
         assert_eq!(&with["trace"], &without["trace"]);
         assert_eq!(without.get("notes"), None);
     }
     let jobs = [1, 2].map(|id| json!({"id": id, "arrival": 0, "length": 2, "io_every": 1}));
     let answers = answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));
-    assert_eq!(noted(&answers[0]), ["cases[0].jobs[0].io_every"]);
+    assert_eq!(note_paths(&answers[0]), ["cases[0].jobs[0].io_every"]);
 }
 
 #[test]
@@ -105,8 +105,8 @@ fn a_period_that_would_release_a_job_again_gets_a_note() {
     // The periods are 98 and 97, so the second job would return at 97.
     for policy in ["rm", "dm", "edf", "llf", "fcfs", "ps"] {
         let longer = answer(policy, &json!({}), &[(0, 90), (0, 8)]);
-        assert_eq!(noted(&longer), ["cases[0].jobs[1].period"], "{policy}");
+        assert_eq!(note_paths(&longer), ["cases[0].jobs[1].period"], "{policy}");
         assert!(longer["notes"][0]["reason"].as_str().unwrap().contains("`params.horizon`"));
-        assert!(noted(&answer(policy, &json!({}), &[(0, 90), (0, 7)])).is_empty(), "{policy}");
+        assert!(note_paths(&answer(policy, &json!({}), &[(0, 90), (0, 7)])).is_empty(), "{policy}");
     }
 }

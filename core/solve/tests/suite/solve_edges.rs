@@ -41,7 +41,8 @@ fn a_job_that_the_horizon_cuts_is_not_finished() {
     });
     let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     assert_eq!(actual["trace_start_end_task_job"], json!([[0, 3, 0, 1], [3, 4, 1, 1], [4, 7, 0, 2]]));
-    let reported: Vec<_> = actual["jobs"].as_array().unwrap().iter().map(|job| (&job["finish"], &job["missed"])).collect();
+    let reported: Vec<_> =
+        actual["jobs"].as_array().unwrap().iter().map(|job| (&job["finish"], &job["missed"])).collect();
     let expected = [json!([3, false]), json!([7, false]), json!([null, true]), json!([null, false])];
     assert_eq!(json!(reported), json!(expected));
 }
@@ -119,8 +120,10 @@ fn fairness_edge_cases() {
 
 #[test]
 fn linear_regression_matches_certified_values() {
-    let document =
-        documents(PREDICTION).into_iter().find(|document| document["kind"] == json!("prediction/linear_regression")).unwrap();
+    let document = documents(PREDICTION)
+        .into_iter()
+        .find(|document| document["kind"] == json!("prediction/linear_regression"))
+        .unwrap();
     let case = &cases(&document)[0];
     let actual = answers(&document).remove(0);
     for key in ["intercept", "slope", "residual_sd", "r_squared"] {

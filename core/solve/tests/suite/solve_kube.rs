@@ -56,12 +56,12 @@ fn resources(plugin: &str, nodes: &[Value], existing: &[(usize, Value)], pod: Va
     })
 }
 
-/*>>cpu_memory*/ fn cm(cpu: u64, memory: u64) -> Value {
+fn cpu_memory(cpu: u64, memory: u64) -> Value {
     json!({"cpu": cpu, "memory": memory})
 }
 
 /// Converts a list of values to an object keyed by the node names `n0`, `n1`, ...
-/*>>by_node*/ fn each(values: Value) -> Value {
+fn by_node(values: Value) -> Value {
     let values = values.as_array().expect("a list");
     values.iter().enumerate().map(|(index, value)| (format!("n{index}"), value.clone())).collect()
 }
@@ -75,20 +75,27 @@ fn nodes_are_scored_by_how_full_they_would_be() {
     let least_allocated = "NodeResourcesFit/LeastAllocated";
     let most_allocated = "NodeResourcesFit/MostAllocated";
     let balanced = "NodeResourcesBalancedAllocation";
-    let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
-    let large = [cm(10_000, 20_000), cm(10_000, 20_000)];
-    let small = [cm(250, 1_000 << 20), cm(250, 1_000 << 20)];
-    let full = [(0, cm(3_000, 0)), (1, cm(3_000, 5_000))];
+    let sizes = [cpu_memory(4_000, 10_000), cpu_memory(6_000, 10_000)];
+    let large = [cpu_memory(10_000, 20_000), cpu_memory(10_000, 20_000)];
+    let small = [cpu_memory(250, 1_000 << 20), cpu_memory(250, 1_000 << 20)];
+    let full = [(0, cpu_memory(3_000, 0)), (1, cpu_memory(3_000, 5_000))];
     for (plugin, nodes, existing, pod, weights, expected) in [
-        (least_allocated, &sizes[..], &[][..], cm(3_000, 5_000), equal_weights(), json!([37, 50])),
-        (most_allocated, &sizes, &[], cm(3_000, 5_000), equal_weights(), json!([62, 50])),
-        (balanced, &sizes, &[], cm(3_000, 5_000), equal_weights(), json!([87, 100])),
-        (least_allocated, &large, &full, cm(3_000, 5_000), equal_weights(), json!([57, 45])),
-        (most_allocated, &large, &full, cm(3_000, 5_000), equal_weights(), json!([42, 55])),
-        (balanced, &large, &full, cm(3_000, 5_000), equal_weights(), json!([82, 95])),
-        (balanced, &[cm(6_000, 10_000), cm(6_000, 10_000)], &full, cm(3_000, 0), equal_weights(), json!([50, 75])),
-        (least_allocated, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([41, 50])),
-        (most_allocated, &sizes, &[], cm(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([58, 50])),
+        (least_allocated, &sizes[..], &[][..], cpu_memory(3_000, 5_000), equal_weights(), json!([37, 50])),
+        (most_allocated, &sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), json!([62, 50])),
+        (balanced, &sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), json!([87, 100])),
+        (least_allocated, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([57, 45])),
+        (most_allocated, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([42, 55])),
+        (balanced, &large, &full, cpu_memory(3_000, 5_000), equal_weights(), json!([82, 95])),
+        (
+            balanced,
+            &[cpu_memory(6_000, 10_000), cpu_memory(6_000, 10_000)],
+            &full,
+            cpu_memory(3_000, 0),
+            equal_weights(),
+            json!([50, 75]),
+        ),
+        (least_allocated, &sizes, &[], cpu_memory(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([41, 50])),
+        (most_allocated, &sizes, &[], cpu_memory(3_000, 5_000), json!([["memory", 2], ["cpu", 1]]), json!([58, 50])),
         // An extended resource counts when the pod asks for it and the node has it.
         (
             least_allocated,
@@ -106,27 +113,55 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             with_gpu(),
             json!([50, 40]),
         ),
-        (least_allocated, &[cm(6_000, 10_000), gpu(6_000, 10_000, 4)], &[], cm(3_000, 5_000), with_gpu(), json!([50, 50])),
-        (balanced, &[gpu(3_500, 40_000, 8), cm(3_500, 40_000)], &[], cm(3_000, 5_000), with_gpu(), json!([63, 63])),
+        (
+            least_allocated,
+            &[cpu_memory(6_000, 10_000), gpu(6_000, 10_000, 4)],
+            &[],
+            cpu_memory(3_000, 5_000),
+            with_gpu(),
+            json!([50, 50]),
+        ),
+        (
+            balanced,
+            &[gpu(3_500, 40_000, 8), cpu_memory(3_500, 40_000)],
+            &[],
+            cpu_memory(3_000, 5_000),
+            with_gpu(),
+            json!([63, 63]),
+        ),
         // A container without requests counts as 100 millicores and 200 MiB. A pod without containers counts as zero.
-        (most_allocated, &small, &[(0, no_requests()), (0, no_requests())], no_requests(), equal_weights(), json!([80, 30])),
+        (
+            most_allocated,
+            &small,
+            &[(0, no_requests()), (0, no_requests())],
+            no_requests(),
+            equal_weights(),
+            json!([80, 30]),
+        ),
         (most_allocated, &small, &[], json!({}), equal_weights(), json!([0, 0])),
         (balanced, &small, &[], no_requests(), equal_weights(), json!([0, 0])),
-        (least_allocated, &[json!({}), cm(0, 0)], &full, json!({}), equal_weights(), json!([0, 0])),
-        (least_allocated, &[json!({}), cm(0, 10_000)], &[], cm(3_000, 5_000), equal_weights(), json!([0, 50])),
-        (most_allocated, &[cm(1_000, 1_000)], &[], cm(3_000, 500), equal_weights(), json!([75])),
-        (least_allocated, &sizes, &[], cm(1, 1), json!([]), json!([0, 0])),
+        (least_allocated, &[json!({}), cpu_memory(0, 0)], &full, json!({}), equal_weights(), json!([0, 0])),
+        (
+            least_allocated,
+            &[json!({}), cpu_memory(0, 10_000)],
+            &[],
+            cpu_memory(3_000, 5_000),
+            equal_weights(),
+            json!([0, 50]),
+        ),
+        (most_allocated, &[cpu_memory(1_000, 1_000)], &[], cpu_memory(3_000, 500), equal_weights(), json!([75])),
+        (least_allocated, &sizes, &[], cpu_memory(1, 1), json!([]), json!([0, 0])),
         (
             "NodeResourcesFit filter",
-            &[cm(1_000, 1_000), cm(500, 400), cm(500, 1_000), json!({})],
-            &[(2, cm(100, 0))],
-            cm(500, 500),
+            &[cpu_memory(1_000, 1_000), cpu_memory(500, 400), cpu_memory(500, 1_000), json!({})],
+            &[(2, cpu_memory(100, 0))],
+            cpu_memory(500, 500),
             equal_weights(),
             json!(["fits", "UnschedulableAndUnresolvable", "Unschedulable", "UnschedulableAndUnresolvable"]),
         ),
     ] {
         let case = resources(plugin, nodes, existing, pod, weights);
-        assert_expected("noderesources", &case, &each(expected));
+        assert_expected("noderesources", &case, &by_node(expected));
     }
 }
 
@@ -139,22 +174,29 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
     let emptier = json!([[0, 10], [100, 0]]);
     let fuller = json!([[0, 0], [100, 1]]);
     let nodes = [extended(8, 4), extended(4, 8)];
-    let sizes = [cm(4_000, 10_000), cm(6_000, 10_000)];
+    let sizes = [cpu_memory(4_000, 10_000), cpu_memory(6_000, 10_000)];
     for (nodes, existing, pod, weights, shape, expected) in [
         (&sizes[..], &[][..], json!({}), equal_weights(), &emptier, json!([100, 100])),
-        (&sizes, &[], cm(3_000, 5_000), equal_weights(), &emptier, json!([38, 50])),
-        (&sizes, &[(0, cm(3_000, 5_000)), (1, cm(3_000, 5_000))], json!({}), equal_weights(), &emptier, json!([38, 50])),
+        (&sizes, &[], cpu_memory(3_000, 5_000), equal_weights(), &emptier, json!([38, 50])),
+        (
+            &sizes,
+            &[(0, cpu_memory(3_000, 5_000)), (1, cpu_memory(3_000, 5_000))],
+            json!({}),
+            equal_weights(),
+            &emptier,
+            json!([38, 50]),
+        ),
         (&nodes, &[], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 5])),
         (&nodes, &[(1, json!({"intel.com/foo": 2}))], json!({"intel.com/foo": 2}), foo(), &fuller, json!([2, 10])),
         (&nodes, &[], json!({"intel.com/foo": 4}), foo(), &fuller, json!([5, 10])),
         (&nodes, &[], extended(2, 2), both(), &fuller, json!([4, 3])),
         // Requests beyond the capacity use the last point of the shape. A score of 0 is left out of the mean.
         (&nodes, &[], json!({"intel.com/foo": 9}), foo(), &fuller, json!([10, 10])),
-        (&sizes, &[], cm(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
+        (&sizes, &[], cpu_memory(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
     ] {
         let mut case = resources("NodeResourcesFit/RequestedToCapacityRatio", nodes, existing, pod, weights);
         case["shape"] = shape.clone();
-        assert_expected("noderesources", &case, &each(expected));
+        assert_expected("noderesources", &case, &by_node(expected));
     }
 }
 
@@ -176,14 +218,14 @@ fn preferred_labels_count_with_their_weights() {
     ] {
         let case =
             json!({"plugin": "NodeAffinity score", "preferred": preferred, "added_affinity": added, "nodes": nodes});
-        assert_expected("node_affinity", &case, &each(expected));
+        assert_expected("node_affinity", &case, &by_node(expected));
     }
     let case = json!({
         "plugin": "NodeAffinity filter", "preferred": [], "added_affinity": [], "nodes": nodes,
         "required": [[["az", "Exists"]], [["cores", "Exists"]]], "node_selector": {"foo": "bar"},
     });
     let unresolvable = "UnschedulableAndUnresolvable";
-    assert_expected("node_affinity", &case, &each(json!([unresolvable, unresolvable, "fits"])));
+    assert_expected("node_affinity", &case, &by_node(json!([unresolvable, unresolvable, "fits"])));
 }
 
 #[test]
@@ -197,7 +239,11 @@ fn taints_keep_away_what_does_not_tolerate_them() {
         (json!([]), json!([]), fits),
         (json!([{"key": "dedicated", "value": "user1", "effect": "NoSchedule"}]), hard(), fits),
         (json!([{"key": "dedicated", "operator": "", "value": "user1", "effect": ""}]), hard(), fits),
-        (json!([{"key": "dedicated", "operator": "Equal", "value": "user2", "effect": "NoSchedule"}]), hard(), unresolvable),
+        (
+            json!([{"key": "dedicated", "operator": "Equal", "value": "user2", "effect": "NoSchedule"}]),
+            hard(),
+            unresolvable,
+        ),
         (
             json!([{"key": "dedicated", "operator": "Equal", "value": "user1", "effect": "PreferNoSchedule"}]),
             hard(),
@@ -220,7 +266,7 @@ fn taints_keep_away_what_does_not_tolerate_them() {
         (json!([tolerates("cpu", "NoSchedule"), tolerates("disk", "NoSchedule")]), json!([100, 50, 0, 100])),
     ] {
         let case = json!({"plugin": "TaintToleration score", "tolerations": tolerations, "nodes": nodes});
-        assert_expected("taints", &case, &each(expected));
+        assert_expected("taints", &case, &by_node(expected));
     }
 }
 
@@ -304,7 +350,7 @@ fn interpod_affinity_scores_and_filters_nodes() {
             "plugin": "InterPodAffinity score", "pod_labels": labels, "pod_terms": terms, "existing": existing,
             "nodes": nodes, "hard_pod_affinity_weight": hard,
         });
-        assert_expected("interpod_affinity", &case, &each(expected));
+        assert_expected("interpod_affinity", &case, &by_node(expected));
     }
     let fits = "fits";
     let unschedulable = "Unschedulable";
@@ -319,14 +365,24 @@ fn interpod_affinity_scores_and_filters_nodes() {
         ),
         // No existing pod matches, so a pod that matches its own term may use any node with a region.
         (security("S1"), required("required_affinity", "S1"), json!([s2("n0")]), json!([fits, fits, unresolvable])),
-        (security("S2"), required("required_affinity", "S1"), json!([s2("n0")]), json!([unresolvable, unresolvable, unresolvable])),
+        (
+            security("S2"),
+            required("required_affinity", "S1"),
+            json!([s2("n0")]),
+            json!([unresolvable, unresolvable, unresolvable]),
+        ),
         (security("S1"), required("required_anti", "S2"), json!([s2("n1")]), json!([fits, unschedulable, fits])),
-        (security("S1"), json!([]), json!([pod("n0", security("S2"), required("required_anti", "S1"))]), json!([unschedulable, fits, fits])),
+        (
+            security("S1"),
+            json!([]),
+            json!([pod("n0", security("S2"), required("required_anti", "S1"))]),
+            json!([unschedulable, fits, fits]),
+        ),
     ] {
         let case = json!({
             "plugin": "InterPodAffinity filter", "pod_labels": labels, "pod_terms": terms, "existing": existing, "nodes": regions(),
         });
-        assert_expected("interpod_affinity", &case, &each(expected));
+        assert_expected("interpod_affinity", &case, &by_node(expected));
     }
 }
 
@@ -341,7 +397,8 @@ fn namespaces_limit_the_pods_that_a_term_matches() {
         (json!("team1"), json!({"namespace_selector": []}), 100),
         (json!("default"), json!({"namespace_selector": [["team", "Exists"]]}), 0),
     ] {
-        let mut full_term = json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
+        let mut full_term =
+            json!({"kind": "affinity", "weight": 5, "match": [["app", "Exists"]], "topology": "region"});
         full_term.as_object_mut().unwrap().extend(term.as_object().unwrap().clone());
         let case = json!({
             "plugin": "InterPodAffinity score", "pod_labels": {"app": ""}, "pod_terms": [], "namespace": pod,
@@ -349,7 +406,7 @@ fn namespaces_limit_the_pods_that_a_term_matches() {
             "existing": [{"node": "n0", "labels": {}, "terms": [full_term]}],
             "nodes": {"n0": {"region": "a"}, "n1": {"region": "b"}},
         });
-        assert_expected("interpod_affinity", &case, &each(json!([expected, 0])));
+        assert_expected("interpod_affinity", &case, &by_node(json!([expected, 0])));
     }
 }
 
@@ -479,8 +536,20 @@ fn uneven_spreading_is_refused() {
     with_misspelt_zone["b"] = json!({"zon": "1", "node": "b"});
     let no_selector = json!({"max_skew": 1, "topology": "node", "selector": null});
     for (constraints, pods, nodes, excluded, expected) in [
-        (json!([constraint("node", 1, json!(null))]), uneven(), nodes(), json!([]), statuses(unschedulable, unschedulable, fits, unschedulable)),
-        (json!([constraint("node", 2, json!(null))]), uneven(), nodes(), json!([]), statuses(unschedulable, fits, fits, unschedulable)),
+        (
+            json!([constraint("node", 1, json!(null))]),
+            uneven(),
+            nodes(),
+            json!([]),
+            statuses(unschedulable, unschedulable, fits, unschedulable),
+        ),
+        (
+            json!([constraint("node", 2, json!(null))]),
+            uneven(),
+            nodes(),
+            json!([]),
+            statuses(unschedulable, fits, fits, unschedulable),
+        ),
         (json!([constraint("zone", 1, json!(null))]), uneven(), nodes(), json!([]), statuses(fits, fits, fits, fits)),
         (
             json!([constraint("zone", 1, json!(null)), constraint("node", 1, json!(null))]),
@@ -489,7 +558,13 @@ fn uneven_spreading_is_refused() {
             json!([]),
             statuses(unschedulable, unschedulable, fits, unschedulable),
         ),
-        (json!([constraint("node", 1, json!(null))]), uneven(), nodes(), json!(["b", "x"]), statuses(fits, fits, fits, unschedulable)),
+        (
+            json!([constraint("node", 1, json!(null))]),
+            uneven(),
+            nodes(),
+            json!(["b", "x"]),
+            statuses(fits, fits, fits, unschedulable),
+        ),
         (
             json!([constraint("zone", 1, json!(null))]),
             pods(&[("a", 1), ("b", 1), ("x", 1), ("y", 1)], &foo),
@@ -497,7 +572,13 @@ fn uneven_spreading_is_refused() {
             json!([]),
             statuses(fits, unresolvable, unschedulable, unschedulable),
         ),
-        (json!([constraint("rack", 1, json!(null))]), vec![], nodes(), json!([]), statuses(unresolvable, unresolvable, unresolvable, unresolvable)),
+        (
+            json!([constraint("rack", 1, json!(null))]),
+            vec![],
+            nodes(),
+            json!([]),
+            statuses(unresolvable, unresolvable, unresolvable, unresolvable),
+        ),
         (
             json!([constraint("node", 2, json!(4))]),
             pods(&[("a", 2), ("b", 2), ("x", 1)], &foo),

@@ -13,7 +13,7 @@ fn answers(kind: &str, cases: &[Value]) -> (Vec<Value>, bool) {
 }
 
 /// Returns one valid case of every kind.
-/*>>valid_cases*/ fn good() -> [(&'static str, Value); 9] {
+fn valid_cases() -> [(&'static str, Value); 9] {
     [
         ("job_shop", json!({"machines": 2, "jobs": [[[0, 3], [1, 2]], [[1, 4], [0, 1]]]})),
         ("bin_packing_1d", json!({"capacity": 10, "items": [6, 5, 4]})),
@@ -65,7 +65,7 @@ fn every_kind_has_the_fields_that_are_promised() {
         json!({"rank_u": [10, 2.5], "order": [1, 2], "schedule": {"1": [0, 2, 0], "2": [2, 6, 0]}, "makespan": 6}),
         json!({"start_waves": [["db"], ["web"]], "lexicographic_topological_order": ["db", "web"]}),
     ];
-    for ((kind, mut case), expected) in good().into_iter().zip(expected) {
+    for ((kind, mut case), expected) in valid_cases().into_iter().zip(expected) {
         let (actual, all_solved) = answers(kind, std::slice::from_ref(&case));
         assert!(all_solved);
         assert_eq!(actual[0], expected, "{kind}");
@@ -80,7 +80,7 @@ fn every_kind_has_the_fields_that_are_promised() {
 
 #[test]
 fn missing_or_mistyped_field_is_reported_with_its_path() {
-    for (kind, valid) in good() {
+    for (kind, valid) in valid_cases() {
         for key in valid.as_object().unwrap().keys() {
             for invalid in [Value::Null, json!("word"), json!(-1), json!({"a": 1}), json!([[["deep"]]])] {
                 let mut case = valid.clone();

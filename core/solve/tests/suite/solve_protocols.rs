@@ -24,7 +24,8 @@ fn holds(expected: &Value, actual: &Value) -> bool {
     match (expected, actual) {
         (Value::Object(expected), Value::Object(_)) => expected.iter().all(|(key, value)| holds(value, &actual[key])),
         (Value::Array(expected), Value::Array(actual)) => {
-            expected.len() == actual.len() && expected.iter().zip(actual).all(|(expected, actual)| holds(expected, actual))
+            expected.len() == actual.len()
+                && expected.iter().zip(actual).all(|(expected, actual)| holds(expected, actual))
         }
         (Value::Number(expected), Value::Number(actual)) => expected.as_f64() == actual.as_f64(),
         _ => expected == actual,
@@ -122,7 +123,9 @@ rules! {
 fn pointers(value: &Value, pointer: &str) -> Vec<String> {
     let children: Vec<_> = match value {
         Value::Object(fields) => fields.iter().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect(),
-        Value::Array(items) => items.iter().enumerate().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect(),
+        Value::Array(items) => {
+            items.iter().enumerate().map(|(key, value)| (format!("{pointer}/{key}"), value)).collect()
+        }
         _ => Vec::new(),
     };
     children.into_iter().flat_map(|(pointer, value)| pointers(value, &pointer).into_iter().chain([pointer])).collect()
@@ -135,7 +138,8 @@ fn a_case_with_any_value_replaced_gets_an_answer_or_an_error() {
     for (kind, mut case) in cases() {
         case["then"].take();
         for pointer in pointers(&case, "") {
-            for replacement in [json!(null), json!(0), json!(1), json!(3), json!(1_000_000_000), json!("x"), json!([])] {
+            for replacement in [json!(null), json!(0), json!(1), json!(3), json!(1_000_000_000), json!("x"), json!([])]
+            {
                 let mut changed = case.clone();
                 *changed.pointer_mut(&pointer).unwrap() = replacement.clone();
                 if !std::panic::catch_unwind(|| answer(&kind, &changed).is_object()).unwrap_or(false) {

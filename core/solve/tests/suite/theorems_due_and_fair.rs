@@ -57,15 +57,15 @@ fn best(jobs: &[Job], cost: &dyn Fn(&Job, i64) -> i64, join: fn(i64, i64) -> i64
         jobs: &'a [Job],
         cost: &'a dyn Fn(&Job, i64) -> i64,
         join: fn(i64, i64) -> i64,
-        /*>>identity*/ none: i64,
-        /*>>memo*/ known: BTreeMap<(i64, Vec<i64>), i64>,
+        identity: i64,
+        memo: BTreeMap<(i64, Vec<i64>), i64>,
     }
     impl Search<'_> {
-        /*>>min_cost_from*/ fn from(&mut self, now: i64, remaining: Vec<i64>) -> i64 {
+        fn min_cost_from(&mut self, now: i64, remaining: Vec<i64>) -> i64 {
             if remaining.iter().all(|remaining| *remaining == 0) {
-                return self.none;
+                return self.identity;
             }
-            if let Some(cached) = self.known.get(&(now, remaining.clone())) {
+            if let Some(cached) = self.memo.get(&(now, remaining.clone())) {
                 return *cached;
             }
             let ready: Vec<_> =
@@ -74,20 +74,20 @@ fn best(jobs: &[Job], cost: &dyn Fn(&Job, i64) -> i64, join: fn(i64, i64) -> i64
                 let mut remaining = remaining.clone();
                 remaining[job] -= 1;
                 let done = remaining[job] == 0;
-                let rest = search.from(now + 1, remaining);
+                let rest = search.min_cost_from(now + 1, remaining);
                 if done { (search.join)(rest, (search.cost)(&search.jobs[job], now + 1)) } else { rest }
             };
             let found = if ready.is_empty() {
-                self.from(now + 1, remaining.clone())
+                self.min_cost_from(now + 1, remaining.clone())
             } else {
                 ready.into_iter().map(|job| after(self, job)).min().unwrap()
             };
-            self.known.insert((now, remaining), found);
+            self.memo.insert((now, remaining), found);
             found
         }
     }
     let remaining = jobs.iter().map(|job| job.length).collect();
-    Search { jobs, cost, join, none: identity, known: BTreeMap::new() }.from(0, remaining)
+    Search { jobs, cost, join, identity, memo: BTreeMap::new() }.min_cost_from(0, remaining)
 }
 
 /// Generates periodic tasks as `(period, execution time)`.

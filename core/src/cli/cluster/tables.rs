@@ -9,7 +9,12 @@ pub fn overview(overview: &Overview) -> String {
     let counts = [overview.nodes.len(), overview.pods, pending].map(|count| count.to_string());
     let usage = overview.usage.iter().map(|usage| {
         let share = format!("{:.0} %", 100.0 * usage.requested as f64 / usage.allocatable as f64);
-        vec![usage.resource.clone(), amount(&usage.resource, usage.requested), amount(&usage.resource, usage.allocatable), share]
+        vec![
+            usage.resource.clone(),
+            amount(&usage.resource, usage.requested),
+            amount(&usage.resource, usage.allocatable),
+            share,
+        ]
     });
     let pending = overview.pending.iter().map(|group| vec![group.pod.clone(), (1 + group.alike.len()).to_string()]);
     fill("{0} {0|node|nodes} with {1} {1|pod|pods}; {2} pending\n", &counts)
@@ -42,14 +47,17 @@ pub fn explanation(explanation: &Explanation) -> String {
         let detail = row.detail.as_ref().map(|detail| format!(", {detail}")).unwrap_or_default();
         vec![format!("{}{detail}", row.title), row.left.to_string(), ruled_out.collect::<Vec<_>>().join(", ")]
     });
-    let remedies = explanation
-        .remedies
-        .iter()
-        .map(|remedy| vec![remedy.change.to_string(), remedy.node.clone().unwrap_or("new".into()), remedy.effect.to_string()]);
+    let remedies = explanation.remedies.iter().map(|remedy| {
+        vec![remedy.change.to_string(), remedy.node.clone().unwrap_or("new".into()), remedy.effect.to_string()]
+    });
     format!("{}\n{}\n", format!("{}  {}", explanation.pod, joined(&explanation.about)).trim_end(), explanation.cause)
         + &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect())
         + &table(&["each alone would help", "node", "effect"], remedies.collect())
-        + &explanation.message.as_ref().map(|message| format!("\nkubectl describe says: {message}\n")).unwrap_or_default()
+        + &explanation
+            .message
+            .as_ref()
+            .map(|message| format!("\nkubectl describe says: {message}\n"))
+            .unwrap_or_default()
 }
 
 pub fn what_if(result: &WhatIf) -> String {
@@ -77,8 +85,9 @@ pub fn fits(fits: &Fits) -> String {
 }
 
 pub fn repack(repack: &Repack) -> String {
-    let kept_node_rows =
-        repack.kept.iter().map(|kept_node| vec![kept_node.node.clone(), kept_node.pod.clone().unwrap_or_default(), kept_node.cause.to_string()]);
+    let kept_node_rows = repack.kept.iter().map(|kept_node| {
+        vec![kept_node.node.clone(), kept_node.pod.clone().unwrap_or_default(), kept_node.cause.to_string()]
+    });
     format!("{}\n", repack.summary)
         + &table(
             &["freed", "moves"],
@@ -91,7 +100,14 @@ pub fn repack(repack: &Repack) -> String {
 fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     let row = |pod_move: &Move| {
         let (from, down) = pod_move.from.clone().map_or(("-".into(), "-".into()), |from| (from, span(pod_move.down)));
-        vec![pod_move.pod.clone(), from, pod_move.to.clone(), down, span(pod_move.ready), joined(pod_move.note.as_slice())]
+        vec![
+            pod_move.pod.clone(),
+            from,
+            pod_move.to.clone(),
+            down,
+            span(pod_move.ready),
+            joined(pod_move.note.as_slice()),
+        ]
     };
     table(&["pod", "from", "to", "down at", "ready at", ""], moves.map(row).collect())
 }

@@ -19,13 +19,13 @@ const CODES_MAX: usize = 100;
 pub struct CodeGrader<'a> {
     assignment: &'a Assignment,
     /// The URL of the simulator page, used as the prefix of links to runs.
-    /*>>page_url*/ page: &'a str,
+    page_url: &'a str,
 }
 
 impl<'a> CodeGrader<'a> {
     pub fn new(assignment: &'a Assignment, page_url: &'a str) -> Result<Self> {
         ensure!(assignment.file().choices.is_empty(), "a prediction gives no code, so there is nothing to grade");
-        Ok(Self { assignment, page: page_url })
+        Ok(Self { assignment, page_url })
     }
 
     fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
@@ -37,12 +37,16 @@ impl<'a> CodeGrader<'a> {
         let exercise = exercise
             .filter(|_| additions == self.assignment.additions())
             .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
-        if exercise.grade_with(additions, link.inputs()).map_err(|violation| anyhow!("{violation}"))?.is_solved(&exercise) {
+        if exercise
+            .grade_with(additions, link.inputs())
+            .map_err(|violation| anyhow!("{violation}"))?
+            .is_solved(&exercise)
+        {
             return Ok(solved());
         }
         let mut replay_link = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
-        replay_link.link.tree = Tree::lone(link.inputs().to_vec());
-        let url = format!("{}#{}", self.page, replay_link.encode());
+        replay_link.link.tree = Tree::single_branch(link.inputs().to_vec());
+        let url = format!("{}#{}", self.page_url, replay_link.encode());
         Ok(TestResult { run_link: Some(url), ..TestResult::failed("the run does not reach every goal".to_owned()) })
     }
 
@@ -66,7 +70,7 @@ impl Grader for CodeGrader<'_> {
             return best_code(&text, attempt, |code| self.verify(code));
         };
         let result = self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
-        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::of(vec![result]) })
+        Ok(GradedWork { duplicate_key: address.to_owned(), ..GradedWork::from_results(vec![result]) })
     }
 }
 
@@ -100,7 +104,7 @@ impl Grader for PuzzleGrader {
 
 /// Returns the result of the first valid completion code in `text`, or else the failure of the last code. If none is valid and one is damaged, returns an error instead of a score, because that code may have been right.
 fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<GradedWork> {
-    let mut work = GradedWork::of(vec![TestResult::failed("the text holds no completion code".to_owned())]);
+    let mut work = GradedWork::from_results(vec![TestResult::failed("the text holds no completion code".to_owned())]);
     let (intact, damaged): (Vec<_>, Vec<_>) =
         extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
     let mut unclear_id = None;

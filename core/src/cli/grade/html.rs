@@ -9,12 +9,12 @@ const SKIPPED_TAGS: [&str; 4] = ["title", "style", "script", "h1"];
 const LINE_BREAK_TAGS: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
 
 #[derive(Default)]
-/*>>TextExtractor*/ struct Text {
+struct TextExtractor {
     text: RefCell<String>,
     is_skipped: Cell<bool>,
 }
 
-impl TokenSink for Text {
+impl TokenSink for TextExtractor {
     type Handle = ();
 
     fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
@@ -28,7 +28,10 @@ impl TokenSink for Text {
             }
             Token::TagToken(tag) if LINE_BREAK_TAGS.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
             Token::TagToken(tag) => {
-                let links = tag.attrs.iter().filter(|attribute| &*attribute.name.local == "href" && attribute.value.contains('#'));
+                let links = tag
+                    .attrs
+                    .iter()
+                    .filter(|attribute| &*attribute.name.local == "href" && attribute.value.contains('#'));
                 text.extend(links.map(|link| format!("\n{}\n", link.value)));
             }
             Token::CharacterTokens(part) if !self.is_skipped.get() => text.push_str(&part),
@@ -41,7 +44,7 @@ impl TokenSink for Text {
 pub fn text(html: &str) -> String {
     let input = BufferQueue::default();
     input.push_back(html.into());
-    let tokenizer = Tokenizer::new(Text::default(), Default::default());
+    let tokenizer = Tokenizer::new(TextExtractor::default(), Default::default());
     let _ = tokenizer.feed(&input);
     tokenizer.end();
     tokenizer.sink.text.into_inner()

@@ -31,9 +31,15 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
     }
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.work.as_ref().map(|work| &work.results[index]) {
-            Ok(test_result) if test_result.passed => format!("<system-out>{}</system-out>", escaped(&test_result.message)),
+            Ok(test_result) if test_result.passed => {
+                format!("<system-out>{}</system-out>", escaped(&test_result.message))
+            }
             Ok(test_result) => {
-                format!("<failure message=\"{}\">{}</failure>", escaped(&test_result.message), escaped(&test_result.details()))
+                format!(
+                    "<failure message=\"{}\">{}</failure>",
+                    escaped(&test_result.message),
+                    escaped(&test_result.details())
+                )
             }
             Err(reason) => format!("<error message=\"not read: {}\"/>", escaped(reason)),
         };

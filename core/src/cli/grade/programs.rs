@@ -38,8 +38,8 @@ impl Grader for ProgramGrader {
         let path = Path::new(&file.path);
         let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), all_files)).transpose()?;
         let program = unpacked.as_ref().map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
-        let test::Grade { is_passed, sentence } = test::grade(&program, self.challenge, self.seed.into())?;
-        Ok(GradedWork::of(vec![TestResult { passed: is_passed, message: sentence, run_link: None }]))
+        let test::Grade { is_passed, message: sentence } = test::grade(&program, self.challenge, self.seed.into())?;
+        Ok(GradedWork::from_results(vec![TestResult { passed: is_passed, message: sentence, run_link: None }]))
     }
 }
 

@@ -38,13 +38,13 @@ pub struct GradedWork {
 }
 
 impl GradedWork {
-    /*>>from_results*/ pub fn of(results: Vec<TestResult>) -> Self {
+    pub fn from_results(results: Vec<TestResult>) -> Self {
         Self { results, duplicate_key: String::new(), code_student_id: String::new() }
     }
 
     /// Returns results in which every test fails with `reason`.
     pub fn failed(grader: &dyn Grader, reason: &str) -> Self {
-        Self::of(vec![TestResult::failed(reason.to_owned()); grader.test_names().len()])
+        Self::from_results(vec![TestResult::failed(reason.to_owned()); grader.test_names().len()])
     }
 
     pub fn score(&self) -> usize {
@@ -93,7 +93,8 @@ impl Report {
 
     /// Returns, for each submission, the 1-based number of its group of identical submissions, or `None` if it is unique.
     fn duplicate_groups(&self) -> Vec<Option<usize>> {
-        let contents = self.submissions.iter().map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
+        let contents =
+            self.submissions.iter().map(|graded| graded.work.as_ref().map_or("", |work| &work.duplicate_key));
         identical_groups(&contents.collect::<Vec<_>>())
     }
 
@@ -104,9 +105,12 @@ impl Report {
         let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
         let header = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
         let row = |(graded, group): (&GradedSubmission, &Option<usize>)| {
-            let result_cells = graded.results().iter().map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
-            let score =
-                graded.work.as_ref().map_or("not read".to_owned(), |work| format!("{}/{}", work.score(), work.results.len()));
+            let result_cells =
+                graded.results().iter().map(|result| if result.passed { "pass" } else { "FAIL" }.to_owned());
+            let score = graded
+                .work
+                .as_ref()
+                .map_or("not read".to_owned(), |work| format!("{}/{}", work.score(), work.results.len()));
             [one_line(&graded.name), score]
                 .into_iter()
                 .chain(result_cells)
@@ -139,7 +143,8 @@ impl Report {
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
         let tests = self.test_names.iter().map(String::as_str);
-        let trailing_headers = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
+        let trailing_headers =
+            ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
         let header = ["submission", "score", "max_score"].into_iter().chain(tests).chain(trailing_headers);
         let has_participants = self.submissions.iter().any(|graded| !graded.student.moodle_participant.is_empty());
         let header = header.chain(has_participants.then_some("moodle_participant"));

@@ -23,7 +23,7 @@ pub struct ScriptGrader<'a> {
     tests: &'a [Test],
     judge: Judge,
     /// The URL of the simulator page, used as the prefix of links to runs.
-    /*>>page_url*/ page: &'a str,
+    page_url: &'a str,
 }
 
 impl<'a> ScriptGrader<'a> {
@@ -32,7 +32,7 @@ impl<'a> ScriptGrader<'a> {
         if let Some(test_index) = judge.unbounded() {
             bail!("with --seed {seed}, the reference of test {} has no {}", test_index + 1, tests[test_index].metric);
         }
-        Ok(Self { coding, tests, judge, page: page_url })
+        Ok(Self { coding, tests, judge, page_url })
     }
 
     /// Returns the script from `link` if there is one, and otherwise from `text`. Returns an error if there is no script that compiles.
@@ -45,12 +45,15 @@ impl<'a> ScriptGrader<'a> {
         };
         let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
         let check_compiles = |script: Script| script::sliders(role, &script).map(|_| script);
-        Ok(check_compiles(script).or_else(|fault| check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
+        Ok(check_compiles(script)
+            .or_else(|fault| check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault))?)
     }
 
-    /*>>test_result*/ fn mark(&self, script: &Script, test: &Test, verdict: &Judged) -> TestResult {
-        let message = verdict.fault.as_ref().map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
-        let run_url = || format!("{}#{}", self.page, RunLink::to(self.coding.config(script, verdict.seed)).encode());
+    fn test_result(&self, script: &Script, test: &Test, verdict: &Judged) -> TestResult {
+        let message =
+            verdict.fault.as_ref().map_or_else(|| verdict.claim(&test.metric).to_string(), ToString::to_string);
+        let run_url =
+            || format!("{}#{}", self.page_url, RunLink::to(self.coding.config(script, verdict.seed)).encode());
         TestResult {
             passed: verdict.passed,
             message: format!("{message} (seed {})", verdict.seed),
@@ -61,7 +64,7 @@ impl<'a> ScriptGrader<'a> {
 
 impl Grader for ScriptGrader<'_> {
     fn test_names(&self) -> Vec<String> {
-        self.tests.iter().map(|test| test.said("en").to_owned()).collect()
+        self.tests.iter().map(|test| test.description("en").to_owned()).collect()
     }
 
     fn is_submission(&self, file: &File) -> bool {
@@ -100,16 +103,21 @@ impl Grader for ScriptGrader<'_> {
         if may_be_damaged && let Some(fault) = faults.find(|fault| fault.line > 0) {
             bail!("the script is on one line and fails when it runs ({fault}). {DAMAGED_CELL_ADVICE}");
         }
-        let mut results: Vec<_> = self.tests.iter().zip(&verdicts).map(|(test, verdict)| self.mark(&script, test, verdict)).collect();
+        let mut results: Vec<_> =
+            self.tests.iter().zip(&verdicts).map(|(test, verdict)| self.test_result(&script, test, verdict)).collect();
         if self.tests.iter().zip(&results).all(|(test, result)| test.guard || !result.passed) {
             for result in results.iter_mut().filter(|result| result.passed) {
-                *result = TestResult::failed(format!("{}: this earns its point only with another test", result.message));
+                *result =
+                    TestResult::failed(format!("{}: this earns its point only with another test", result.message));
             }
         }
         if let Some(failed) = results.iter_mut().find(|result| !result.passed) {
             failed.message.extend(self.coding.notes(&script).iter().map(|note| format!("; note: {}", note.reason)));
         }
-        Ok(GradedWork { duplicate_key: script.source().split_whitespace().collect(), ..GradedWork::of(results) })
+        Ok(GradedWork {
+            duplicate_key: script.source().split_whitespace().collect(),
+            ..GradedWork::from_results(results)
+        })
     }
 }
 

@@ -10,7 +10,7 @@ use switchyard::{exercise, hint};
 use switchyard_office::{Author, File, StudentFiles, by_student};
 
 /// The extensions of files that may be the export of a quiz or a form.
-/*>>TABLE_EXTENSIONS*/ const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
+const TABLE_EXTENSIONS: [&str; 3] = ["csv", "tsv", "xlsx"];
 /// The names of files that accompany a submission, without their extensions.
 const COMPANION_NAMES: [&str; 7] = ["readme", "note", "notes", "report", "comments", "说明", "报告"];
 
@@ -55,8 +55,14 @@ impl Entry {
 }
 
 /// Returns a submission for each student of the roster, in the roster's order. If `is_single_student` is set, a whole folder or archive belongs to one student.
-pub fn read(arguments: &[String], grader: &dyn Grader, is_single_student: bool, notes: &mut Notes) -> (Vec<Submission>, Roster) {
-    let entries: Vec<_> = arguments.iter().flat_map(|argument| read_entries(argument, grader, is_single_student, notes)).collect();
+pub fn read(
+    arguments: &[String],
+    grader: &dyn Grader,
+    is_single_student: bool,
+    notes: &mut Notes,
+) -> (Vec<Submission>, Roster) {
+    let entries: Vec<_> =
+        arguments.iter().flat_map(|argument| read_entries(argument, grader, is_single_student, notes)).collect();
     let roster = Roster::new(entries.iter().map(|entry| entry.row.clone()).collect(), notes);
     let mut submissions = Vec::<Submission>::new();
     for (index, Entry { path, line, files, .. }) in entries.into_iter().enumerate() {
@@ -86,22 +92,26 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, no
     }
     let mut files = input::read_download(argument);
     let is_plain_file = files[0].path == argument;
-    if is_plain_file && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1) {
+    if is_plain_file
+        && let Some(rows) = table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1)
+    {
         return rows.into_iter().map(|attempt| Entry::from_attempt(attempt, grader)).collect();
     }
     let mut has_class_table = false;
-    for file in files.iter_mut().filter(|file| holds_class(file, grader)) {
+    for file in files.iter_mut().filter(|file| is_class_table(file, grader)) {
         has_class_table = true;
         notes.add(Note::ClassTableAsSubmission, &file.path);
         file.bytes = Err("the file is a table of several students, not one submission".to_owned());
     }
     let all_files: Vec<_> = files.iter().collect();
     let file_groups = by_student(&all_files);
-    let is_one_submission = is_single_student || !is_plain_file && !has_class_table && is_own_folder(&file_groups, grader);
+    let is_one_submission =
+        is_single_student || !is_plain_file && !has_class_table && is_single_student_folder(&file_groups, grader);
     if is_one_submission && !is_single_student && file_groups.iter().filter(|group| !is_companion(group)).count() > 1 {
         notes.add(Note::FolderAsStudent, argument);
     }
-    let file_groups = if is_one_submission { vec![StudentFiles::single_student(argument, all_files)] } else { file_groups };
+    let file_groups =
+        if is_one_submission { vec![StudentFiles::single_student(argument, all_files)] } else { file_groups };
     let to_entry = |StudentFiles { path, author, files }| {
         let path = if is_plain_file { argument.to_owned() } else { path };
         Entry::from_files(path, author, files.into_iter().cloned().collect(), grader)
@@ -110,7 +120,7 @@ fn read_entries(argument: &str, grader: &dyn Grader, is_single_student: bool, no
 }
 
 /// Returns whether a folder holds one submission with accompanying notes, as opposed to one file per student.
-/*>>is_single_student_folder*/ fn is_own_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -> bool {
+fn is_single_student_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -> bool {
     let (submissions, others): (Vec<_>, Vec<_>) =
         file_groups.iter().partition(|group| group.files.iter().any(|file| grader.is_submission(file)));
     // Another file with the same extension as the only submission is taken to come from a classmate who gave no answer.
@@ -135,7 +145,7 @@ fn code_ids(files: &[File]) -> Vec<String> {
     codes.filter_map(|code| exercise::student_in(&code)).collect()
 }
 
-/*>>is_class_table*/ fn holds_class(file: &File, grader: &dyn Grader) -> bool {
+fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
     !file.has_extension(&["rhai"])
         && file.decode_text().is_ok_and(|text| class::is_class_table(&text, &|cell| grader.is_answer(cell)))
 }
@@ -146,7 +156,7 @@ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<clas
     let has_tabs = !file.has_extension(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
     // A script with a tab before a comment must not pass for rows of names and answers.
     let is_table = has_tabs && class::is_table(&text, &|_| false);
-    if !is_table && !file.has_extension(&TABLES) && !holds_class(file, grader) {
+    if !is_table && !file.has_extension(&TABLE_EXTENSIONS) && !is_class_table(file, grader) {
         return None;
     }
     let is_answer = |cell: &str| is_answer_cell(grader, cell);

@@ -16,7 +16,7 @@ const LINE_LIMIT_DIVISOR: u64 = 200;
 /// Loads a log or a table into memory. Returns an error if it has too many bytes or lines, or if a line is too long.
 pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
-    let mut size = Length { read: 0, max: limit / 4 };
+    let mut size = ByteBudget { read: 0, max: limit / 4 };
     let mut line_length = 0;
     let mut line_feeds = 0;
     let mut carriage_returns = 0;
@@ -24,14 +24,14 @@ pub fn load_log(incoming: Incoming) -> io::Result<Incoming> {
         size.add(block)?;
         let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
         line_feeds += count(b'\n');
-carriage_returns += count(b'\r');
+        carriage_returns += count(b'\r');
         if line_feeds.max(carriage_returns) > limit / TASK_BYTES {
-            return Err(too_much(format_args!("more than {} lines", limit / TASK_BYTES)));
+            return Err(limit_error(format_args!("more than {} lines", limit / TASK_BYTES)));
         }
         let bytes_after_break = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
         line_length = bytes_after_break.unwrap_or(line_length + block.len());
         if line_length as u64 > limit / LINE_LIMIT_DIVISOR {
-            Err(too_much(format_args!("a line of more than {}", Size(limit / LINE_LIMIT_DIVISOR))))
+            Err(limit_error(format_args!("a line of more than {}", Size(limit / LINE_LIMIT_DIVISOR))))
         } else {
             Ok(())
         }
@@ -41,13 +41,13 @@ carriage_returns += count(b'\r');
 /// Reads all bytes of a scenario. Its size limit is twice that of a log, because the format is more verbose.
 pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
-    let mut size = Length { read: 0, max: limit / 2 };
+    let mut size = ByteBudget { read: 0, max: limit / 2 };
     let mut tasks = 0;
     let loaded = incoming.load(|block| {
         // Count the tasks by the `work` key, which every task has.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
         if tasks > limit / TASK_BYTES {
-            Err(too_much(format_args!("more than {} tasks", limit / TASK_BYTES)))
+            Err(limit_error(format_args!("more than {} tasks", limit / TASK_BYTES)))
         } else {
             size.add(block)
         }
@@ -55,19 +55,19 @@ pub fn load_scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     loaded?.bytes(usize::MAX)
 }
 
-/*>>ByteBudget*/ struct Length {
+struct ByteBudget {
     read: u64,
     max: u64,
 }
 
-impl Length {
+impl ByteBudget {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
         memory::allow_extra_bytes(block.len() as u64 * PARSE_FACTOR);
-        if self.read > self.max { Err(too_much(format_args!("more than {}", Size(self.max)))) } else { Ok(()) }
+        if self.read > self.max { Err(limit_error(format_args!("more than {}", Size(self.max)))) } else { Ok(()) }
     }
 }
 
-/*>>limit_error*/ fn too_much(excess: std::fmt::Arguments) -> io::Error {
+fn limit_error(excess: std::fmt::Arguments) -> io::Error {
     io::Error::other(format!("it has {excess}: {}", memory::limit_hint()))
 }

@@ -63,7 +63,10 @@ impl Columns {
         ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", not_a_table_message());
         let map = self.map()?;
         let opened = TableFile::open(file, TableContent::Tasks(&map))?;
-        ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), not_a_table_message());
+        ensure!(
+            format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv),
+            not_a_table_message()
+        );
         opened.import_rows(Format::Csv, &map)
     }
 
@@ -71,7 +74,8 @@ impl Columns {
     pub fn jobs(&self, file: &str) -> Result<String> {
         let map = self.map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
-        let needs_mapping = || import::table::ColumnChooser::of(&text).is_some_and(|chooser| chooser.needs_choice());
+        let needs_mapping =
+            || import::table::ColumnChooser::from_text(&text).is_some_and(|chooser| chooser.needs_choice());
         if self.is_empty() && !needs_mapping() {
             return Ok(text);
         }

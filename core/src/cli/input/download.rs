@@ -27,8 +27,9 @@ fn files(path: &str) -> Result<Vec<File>> {
     let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
     let walk = walk.filter_entry(|entry| !UnpackBudget::is_ignored(&entry.file_name().to_string_lossy()));
     // Skip symbolic links, which could point to the teacher's own files.
-    for entry in
-        walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |entry| entry.file_type().is_file()))
+    for entry in walk
+        .take_while(|_| path != "-")
+        .filter(|entry| entry.as_ref().map_or(true, |entry| entry.file_type().is_file()))
     {
         let entry = entry?;
         let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));

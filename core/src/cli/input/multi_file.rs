@@ -69,7 +69,7 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let mut accepted = Vec::new();
     let mut notes = Vec::new();
     for file in &files {
-        let describe_file = || format!("{} is {}", display_name(&file.path), kind(file.format));
+        let describe_file = || format!("{} is {}", display_name(&file.path), format_description(file.format));
         match file.format {
             None if !file.is_named => notes.push(format!("{}: it is skipped", describe_file())),
             None if format == Format::Compose => accepted.push((display_name(&file.path), file)),
@@ -79,10 +79,14 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
                     "{}, and {} is {}: run them separately",
                     describe_file(),
                     display_name(&first.path),
-                    kind(Some(format))
+                    format_description(Some(format))
                 );
                 // Compose files in one folder are as often alternatives as parts of one application.
-                ensure!(file_format != Format::Compose || file.is_named, "{}: name those to be merged, in their order", describe_file());
+                ensure!(
+                    file_format != Format::Compose || file.is_named,
+                    "{}: name those to be merged, in their order",
+                    describe_file()
+                );
                 accepted.push((display_name(&file.path), file));
             }
             _ => bail!("{}: only Kubernetes manifests, or Compose files, are run together", describe_file()),
@@ -119,7 +123,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
     Ok(loaded)
 }
 
-/*>>format_description*/ fn kind(format: Option<Format>) -> &'static str {
+fn format_description(format: Option<Format>) -> &'static str {
     match format {
         None => "not a manifest",
         Some(Format::Scenario) => "a scenario",

@@ -1,7 +1,7 @@
 //! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment as text (`switchyard run`).
 
 use super::{Source, format_output, open, without_scenarios};
-use crate::cli::provenance::MadeBy;
+use crate::cli::provenance::Provenance;
 use crate::cli::{EXIT_NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
@@ -14,11 +14,11 @@ use switchyard::lab::LabInput;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
 use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
 
-/*>>INPUT_HELP*/ const SUBJECT: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
+const INPUT_HELP: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
-#[command(mut_args = |arg| without_scenarios(arg, SUBJECT))]
+#[command(mut_args = |arg| without_scenarios(arg, INPUT_HELP))]
 pub struct Draw {
     #[command(flatten)]
     source: Source,
@@ -61,7 +61,7 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
 fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
     let recording = subject.recording().map_err(Error::msg)?;
     let recording = recording.context("this is a scenario of the scheduler: the playground draws it")?;
-    Ok(Judged::under(recording, consistency)?)
+    Ok(Judged::with_criterion(recording, consistency)?)
 }
 
 impl Draw {
@@ -98,9 +98,14 @@ impl Draw {
 }
 
 /// Runs an experiment and prints a description of its outcome. The JSON form also includes the full recording.
-pub fn report_experiment(subject: &LabInput, provenance: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+pub fn report_experiment(
+    subject: &LabInput,
+    provenance: &Provenance,
+    as_json: bool,
+    file: Option<&Path>,
+) -> Result<ExitCode> {
     let judged = judge_recording(subject, None)?;
-    let caption = judged.story(Language::En);
+    let caption = judged.caption(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data =
         serde_json::json!({"story": caption, "verdict": verdict, "recording": judged.recording, "made_by": provenance});

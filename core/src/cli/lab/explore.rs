@@ -10,11 +10,11 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::lab::{Exploration, Limits, Outcome, Progress};
 
-/*>>INPUT_HELP*/ const SUBJECT: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
+const INPUT_HELP: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
-#[command(mut_args = |arg| without_scenarios(arg, SUBJECT), mut_arg("until", |arg| arg.hide(true)))]
+#[command(mut_args = |arg| without_scenarios(arg, INPUT_HELP), mut_arg("until", |arg| arg.hide(true)))]
 pub struct Explore {
     #[command(flatten)]
     source: Source,
@@ -64,8 +64,9 @@ impl Explore {
             let Exploration { states, transitions, depth, .. } = exploration;
             let seconds = stopwatch.elapsed().as_secs_f64();
             let coverage = if exploration.complete { "All" } else { "The first" };
-            let summary = format!("{coverage} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
-            [summary].into_iter().chain(exploration.properties.iter().map(line)).collect()
+            let summary =
+                format!("{coverage} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
+            [summary].into_iter().chain(exploration.properties.iter().map(format_outcome)).collect()
         })?;
         Ok(if refuted().next().is_some() {
             ExitCode::from(EXIT_NO)
@@ -77,7 +78,7 @@ impl Explore {
     }
 }
 
-/*>>format_outcome*/ fn line(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
+fn format_outcome(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
     let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
     let path = match (holds, text) {
         (Some(false), Some(_)) => format!(": violated after {steps} steps"),

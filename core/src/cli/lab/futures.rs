@@ -32,7 +32,8 @@ impl Futures {
         let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
         let picture = chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
         save(self.output.as_deref(), &picture.svg)?;
-        let format_time = |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
+        let format_time =
+            |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
         let format_point = |Chance { at, hits, samples, causes }: &Chance| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             let bar = "█".repeat((hits * 20 / samples) as usize);

@@ -16,7 +16,7 @@ use switchyard::lab::{Catch, LabInput};
 const BATCH: u64 = 16;
 
 /// The number of seeds tried if no limit is passed.
-/*>>DEFAULT_SEED_COUNT*/ const SEEDS: u64 = 100_000;
+const DEFAULT_SEED_COUNT: u64 = 100_000;
 
 #[derive(Args)]
 pub struct Hunt {
@@ -51,7 +51,7 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
 impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
-        let subject = if self.as_given { subject.as_given() } else { subject };
+        let subject = if self.as_given { subject.with_fixed_parameters() } else { subject };
         let condition = condition(self.condition.as_deref(), &subject);
         let stopwatch = Stopwatch::start();
         let (counterexample, tried) = self.search(&subject, &condition, &stopwatch).map_err(Error::msg)?;
@@ -75,17 +75,26 @@ impl Hunt {
                 format!("Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}.");
             let step_lines = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
             let page = if found.on_playground { "play" } else { "lab" };
-            [summary, String::new()].into_iter().chain(step_lines).chain([String::new(), format!("{page}/#{link}")]).collect()
+            [summary, String::new()]
+                .into_iter()
+                .chain(step_lines)
+                .chain([String::new(), format!("{page}/#{link}")])
+                .collect()
         })?;
         Ok(ExitCode::from(EXIT_NO))
     }
 
     fn seeds(&self) -> u64 {
-        self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { SEEDS })
+        self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { DEFAULT_SEED_COUNT })
     }
 
     /// Returns the counterexample with the lowest seed, if any, and the number of seeds tried. Until the time limit is reached, a thread skips only seeds above a known counterexample.
-    fn search(&self, subject: &LabInput, condition: &str, stopwatch: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
+    fn search(
+        &self,
+        subject: &LabInput,
+        condition: &str,
+        stopwatch: &Stopwatch,
+    ) -> Result<(Option<Catch>, u64), String> {
         let next_seed = AtomicU64::new(0);
         let seed_bound = AtomicU64::new(self.seeds());
         let tried = AtomicU64::new(0);
@@ -111,7 +120,10 @@ impl Hunt {
         };
         let results: Result<Vec<_>, String> = std::thread::scope(|scope| {
             let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(work)).collect();
-            handles.into_iter().map(|handle| handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
+            handles
+                .into_iter()
+                .map(|handle| handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+                .collect()
         });
         bar.finish_and_clear();
         Ok((results?.into_iter().flatten().min_by_key(|counterexample| counterexample.seed), tried.into_inner()))

@@ -61,7 +61,7 @@ impl Host {
         let count = members.node_ids.len();
         let protocol = config.policy.key();
         let disk = Disk::open(&config.data_dir, protocol, &members)?;
-        let membership = Membership::of(ReplicaSet::first(count));
+        let membership = Membership::from_voters(ReplicaSet::first(count));
         let boot = Boot { id, params: config.params, membership, storage: disk.storage().clone() };
         let mut outbox = Outbox::without_notes();
         let mut replica = Replica::start(boot, &mut outbox);

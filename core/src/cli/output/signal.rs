@@ -27,14 +27,14 @@ fn handle_signals() {
         unsafe {
             let mut old: libc::sigaction = std::mem::zeroed();
             if libc::sigaction(signal, ptr::null(), &raw mut old) == 0 && old.sa_sigaction == libc::SIG_DFL {
-                libc::signal(signal, end as extern "C" fn(c_int) as libc::sighandler_t);
+                libc::signal(signal, on_signal as extern "C" fn(c_int) as libc::sighandler_t);
             }
         }
     }
 }
 
 /// Cleans up and then terminates the process with the same signal, so that an enclosing shell loop stops too.
-/*>>on_signal*/ extern "C" fn end(signal: c_int) {
+extern "C" fn on_signal(signal: c_int) {
     kill_groups();
     let file = FILE.load(SeqCst);
     // SAFETY: a path in `FILE` is never freed, and `sigemptyset` initialises the set.

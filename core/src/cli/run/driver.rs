@@ -25,7 +25,7 @@ pub struct RunDriver {
     /// Whether the run has been stopped early.
     pub stopped: bool,
     /// Whether only the output depends on the rest of the run, so that the run may stop when the output pipe closes.
-    /*>>stops_on_closed_pipe*/ pub is_only_output: bool,
+    pub stops_on_closed_pipe: bool,
     pub store_writer: Option<StoreWriter>,
     pub monitor: Monitor,
 }
@@ -38,15 +38,16 @@ impl RunDriver {
         mut on_pause: impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
         if let Some(SharedRun { at, fingerprint, link }) = self.shared_run.take() {
-            self.run_watched(at, sink, &mut on_pause)?;
+            self.run_with_sampling(at, sink, &mut on_pause)?;
             if !self.stopped && self.fingerprint.value() != fingerprint {
                 let divergence = link.open().ok().and_then(|(_, divergence)| divergence);
                 let detail = divergence.map(|divergence| format!(": {divergence}")).unwrap_or_default();
-                self.progress_bar
-                    .suspend(|| output::note(format_args!("this version runs the shared scenario differently{detail}")));
+                self.progress_bar.suspend(|| {
+                    output::note(format_args!("this version runs the shared scenario differently{detail}"))
+                });
             }
         }
-        self.run_watched(Time::NEVER, sink, &mut on_pause)?;
+        self.run_with_sampling(Time::NEVER, sink, &mut on_pause)?;
         self.monitor.finish(&self.world);
         self.progress_bar.finish_and_clear();
         crate::cli::scripts::show_output(&self.world, None);
@@ -55,7 +56,7 @@ impl RunDriver {
 
     /// Returns whether continuing would have no visible effect, because only the output matters and its pipe is closed.
     pub fn is_abandoned(&self) -> bool {
-        self.is_only_output && output::is_pipe_closed()
+        self.stops_on_closed_pipe && output::is_pipe_closed()
     }
 
     fn show_progress(&self) {
@@ -63,13 +64,15 @@ impl RunDriver {
     }
 
     /// Runs until the time `to`, stopping at each of the monitor's sample times on the way.
-    /*>>run_with_sampling*/ fn run_watched<S: Sink>(
+    fn run_with_sampling<S: Sink>(
         &mut self,
         to: Time,
         sink: &mut S,
         on_pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
-        while let Some(sample_time) = self.monitor.next_sample().filter(|sample_time| *sample_time < to.min(self.world.until())) {
+        while let Some(sample_time) =
+            self.monitor.next_sample().filter(|sample_time| *sample_time < to.min(self.world.until()))
+        {
             // If the run has no fixed end, the clock must not advance past its last step, because metrics are computed over the run's duration.
             while !self.stopped
                 && let Some(next) = self.world.next_time().filter(|next| *next <= sample_time)
@@ -136,7 +139,8 @@ impl RunDriver {
         let Some(store_writer) = &mut self.store_writer else {
             return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
         };
-        let reached_target = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
+        let reached_target =
+            self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
         store_writer.flush_if_due(&self.world, self.fingerprint)?;
         Ok(reached_target)
     }
@@ -148,6 +152,6 @@ struct CategorySink(EventCategories);
 
 impl Sink for CategorySink {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        self.0 = self.0.and(EventCategories::of(&event));
+        self.0 = self.0.and(EventCategories::from_event(&event));
     }
 }

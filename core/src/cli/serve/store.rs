@@ -58,7 +58,11 @@ impl Store {
                 }
                 let shown_as = if file == "messages.svg" { file } else { "plain.txt" };
                 // Sandbox the response, because an SVG image may contain a script.
-                Some(Reply::bytes(&folder.join(file))?.typed(shown_as).with("Content-Security-Policy: sandbox"))
+                Some(
+                    Reply::bytes(&folder.join(file))?
+                        .with_media_type_of(shown_as)
+                        .with("Content-Security-Policy: sandbox"),
+                )
             }
         }
     }
@@ -68,7 +72,7 @@ impl Store {
         let row = |Run { timestamp, workload, name, .. }: &Run| {
             let folder = self.0.join(workload).join(name);
             let files = file_names(&folder);
-            let tail = files.contains(&RESULTS).then(|| end_of(&folder.join(RESULTS))).flatten();
+            let tail = files.contains(&RESULTS).then(|| read_tail(&folder.join(RESULTS))).flatten();
             let verdict = |key| tail.as_deref().and_then(|tail| value_of(key, tail));
             json!({
                 "workload": workload, "name": name, "timestamp": timestamp, "files": files, "logs": log_names(&folder),
@@ -95,36 +99,40 @@ impl Store {
     fn run_folder(&self, workload: &str, name: &str) -> Option<PathBuf> {
         let parent = self.0.join(workload);
         let folder = parent.join(name);
-        let is_run = is(&parent, FileType::is_dir)
-            && is(&folder, FileType::is_dir)
-            && is(&folder.join(RECORDING), FileType::is_file);
+        let is_run = has_file_type(&parent, FileType::is_dir)
+            && has_file_type(&folder, FileType::is_dir)
+            && has_file_type(&folder.join(RECORDING), FileType::is_file);
         is_run.then_some(folder)
     }
 }
 
 fn file_names(run: &Path) -> Vec<&'static str> {
-    FILES.into_iter().filter(|name| is(&run.join(name), FileType::is_file)).collect()
+    FILES.into_iter().filter(|name| has_file_type(&run.join(name), FileType::is_file)).collect()
 }
 
 fn log_names(run: &Path) -> Vec<String> {
     let logs = run.join(NODE_LOGS);
-    let mut names = if is(&logs, FileType::is_dir) { names_in(&logs, FileType::is_file) } else { Vec::new() };
+    let mut names =
+        if has_file_type(&logs, FileType::is_dir) { names_in(&logs, FileType::is_file) } else { Vec::new() };
     // Sort by length first, so that `n2` comes before `n10`.
     names.sort_unstable_by(|a, b| (a.len(), a).cmp(&(b.len(), b)));
     names
 }
 
 /// Returns whether the file type of `path` satisfies `kind`. A symbolic link counts as neither a file nor a folder.
-/*>>has_file_type*/ fn is(path: &Path, kind: fn(&FileType) -> bool) -> bool {
+fn has_file_type(path: &Path, kind: fn(&FileType) -> bool) -> bool {
     path.symlink_metadata().is_ok_and(|metadata| kind(&metadata.file_type()))
 }
 
 fn names_in(folder: &Path, kind: fn(&FileType) -> bool) -> Vec<String> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.filter(|entry| is(&entry.path(), kind)).filter_map(|entry| entry.file_name().into_string().ok()).collect()
+    entries
+        .filter(|entry| has_file_type(&entry.path(), kind))
+        .filter_map(|entry| entry.file_name().into_string().ok())
+        .collect()
 }
 
-/*>>read_tail*/ fn end_of(results: &Path) -> Option<String> {
+fn read_tail(results: &Path) -> Option<String> {
     let mut file = File::open(results).ok()?;
     let mut tail = Vec::new();
     file.seek(SeekFrom::Start(file.metadata().ok()?.len().saturating_sub(VERDICTS_LENGTH))).ok()?;

@@ -82,7 +82,8 @@ impl Rows<'_> {
         for start in self.rows.clone().step_by(rows_per_statement) {
             for row_offset in 0..rows_per_statement {
                 for &column in &varying {
-                    insert.raw_bind_parameter(parameter(row_offset, column), value(cell(start + row_offset, column)))?;
+                    insert
+                        .raw_bind_parameter(parameter(row_offset, column), value(cell(start + row_offset, column)))?;
                 }
             }
             insert.raw_execute()?;

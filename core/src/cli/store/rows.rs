@@ -57,7 +57,8 @@ impl RowOwner {
             Self::Run => Table::all().map(Table::name).collect(),
             Self::Sweep => SWEEP_TABLES.to_vec(),
         };
-        table_names.into_iter()
+        table_names
+            .into_iter()
             .filter_map(|table| db.table_exists(None, table).map(|exists| exists.then_some(table)).transpose())
             .collect()
     }

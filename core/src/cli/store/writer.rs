@@ -71,7 +71,7 @@ impl StoreWriter {
             self.since_metrics = Stopwatch::start();
         }
         if is_old || self.recorder.batch.bytes() >= BATCH_BYTES_MAX {
-            self.send(Reached::of(world, fingerprint))?;
+            self.send(Reached::from_world(world, fingerprint))?;
         }
         Ok(())
     }

@@ -17,13 +17,13 @@ pub fn svg(conclusion: &Conclusion) -> String {
     let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
     let title = &conclusion.design.title;
     let subtitle = report::provenance_line(conclusion);
-    let mut builder = SvgBuilder::painting(ColourScheme::Light.paint());
+    let mut builder = SvgBuilder::with_palette(ColourScheme::Light.paint());
     builder.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
     builder.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::Soft), &subtitle);
     let mut top = 2.0 * ROW_HEIGHT;
     for comparison in &conclusion.comparisons {
         top += 1.5 * ROW_HEIGHT;
-        builder.moved(0.0, top, 1.0, |builder| panel(builder, comparison, left));
+        builder.transformed(0.0, top, 1.0, |builder| panel(builder, comparison, left));
         top += ROW_HEIGHT * (comparison.rows.len() + 1) as f64;
     }
     let shortfall_notes = report::shortfall_notes(conclusion);
@@ -40,7 +40,7 @@ pub fn svg(conclusion: &Conclusion) -> String {
 fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let text_style = TextStyle::new(FONT_SIZE, Colour::Text);
     builder.text(MARGIN, 0.0, text_style.bold(), &report::headline(comparison));
-    let Some(axis) = Axis::of(comparison.rows.iter().map(|row| row.estimate)) else { return };
+    let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else { return };
     let x = |value: f64| left + PLOT_WIDTH * axis.share(value);
     let bottom = ROW_HEIGHT * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {

@@ -92,7 +92,11 @@ pub struct StoppingRule<'a> {
 impl<'a> StoppingRule<'a> {
     pub fn new(design: &'a Design) -> Self {
         let planned_seeds = design.seeds as usize;
-        Self { design, seeds: if design.stop.is_some() { planned_seeds.min(SEEDS_MIN) } else { planned_seeds }, complete_count: 0 }
+        Self {
+            design,
+            seeds: if design.stop.is_some() { planned_seeds.min(SEEDS_MIN) } else { planned_seeds },
+            complete_count: 0,
+        }
     }
 
     /// Returns the number of seeds to use for the result, or `None` if more trials are needed.
@@ -120,16 +124,16 @@ impl<'a> StoppingRule<'a> {
 }
 
 /// Computes the result of a sweep with [`Expectations::Required`], or returns `None` if trials are missing.
-/*>>from_trials*/ pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
-    judged(design, trials, Expectations::Required)
+pub fn from_trials<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
+    from_trials_with(design, trials, Expectations::Required)
 }
 
 /// Computes the result of a sweep under the given `expectations` rule, or returns `None` if trials are missing.
-/*>>from_trials_with*/ pub fn judged<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
+pub fn from_trials_with<'a>(design: &'a Design, trials: &Trials, expectations: Expectations) -> Option<Conclusion<'a>> {
     let seeds = StoppingRule::new(design).sufficient_seeds(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(trial_index, trial)| {
-        Some((trials.replication_and_setting(trial_index), trial.as_ref()?.unmet_claims.as_ref()?))
+        Some((trials.replication_and_setting(trial_index), trial.as_ref()?.unmet_expectations.as_ref()?))
     });
     let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.mean_work(setting, seeds)).collect();
     let shortfalls = shortfalls(&work);
@@ -160,30 +164,36 @@ fn compare<'a>(
     failing: &[bool],
 ) -> Comparison<'a> {
     let key = &design.figures[metric_index];
-    let metric = Metric::of(key);
-    let (unit, better) = metric.scale();
-    let is_disqualified = |setting: usize| metric.bars(shortfalls[setting]);
+    let metric = Metric::from_key(key);
+    let (unit, better) = metric.unit_and_direction();
+    let is_disqualified = |setting: usize| metric.disqualifies(shortfalls[setting]);
     let values = |setting| trials.values(setting, metric_index, seeds);
     let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
     let by_setting: Vec<Vec<_>> = (0..design.settings.len()).map(|setting| values(setting).collect()).collect();
     let gaps = Gaps::by_setting(key, &by_setting);
     let means = estimates.iter().enumerate().filter_map(|(setting, estimate)| Some((setting, estimate.as_ref()?.mean)));
-    let means = means.filter(|(setting, _)| !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty());
-    let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |entry| entry.0);
+    let means =
+        means.filter(|(setting, _)| !is_disqualified(*setting) && !failing[*setting] && gaps[*setting].is_empty());
+    let best =
+        means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |entry| entry.0);
     let row = |(setting, setting_estimate): (usize, _)| Row {
         setting: &design.settings[setting].name,
         seeds: values(setting).flatten().count(),
         estimate: setting_estimate,
         percentiles: None,
-        difference: estimate(values(setting).zip(values(best)).map(|(value, baseline_value)| Some(value? - baseline_value?)))
-            .filter(|difference| setting != best && difference.mean.is_finite()),
+        difference: estimate(
+            values(setting).zip(values(best)).map(|(value, baseline_value)| Some(value? - baseline_value?)),
+        )
+        .filter(|difference| setting != best && difference.mean.is_finite()),
         is_barred: is_disqualified(setting),
         fails_expectations: failing[setting],
         gaps: gaps[setting],
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
-    let is_beaten =
-        |row: &&Row| !row.may_win() || row.difference.is_some_and(|difference| difference.is_clear() && better.than(0.0, difference.mean));
+    let is_beaten = |row: &&Row| {
+        !row.may_win()
+            || row.difference.is_some_and(|difference| difference.is_significant() && better.than(0.0, difference.mean))
+    };
     let may_win = rows.len() > 1 && better != Better::Neither && rows[best].may_win() && rows[best].estimate.is_some();
     let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
     let baseline = rows[best].setting;
@@ -192,7 +202,7 @@ fn compare<'a>(
 }
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
-    Estimate::of(&values.flatten().collect::<Vec<_>>())
+    Estimate::from_values(&values.flatten().collect::<Vec<_>>())
 }
 
 impl Row<'_> {
@@ -207,7 +217,8 @@ impl Conclusion<'_> {
         self.has_percentiles = true;
         for (metric_index, comparison) in self.comparisons.iter_mut().enumerate() {
             for (setting, row) in comparison.rows.iter_mut().enumerate() {
-                row.percentiles = Percentiles::new(trials.values(setting, metric_index, self.seeds).flatten().collect());
+                row.percentiles =
+                    Percentiles::new(trials.values(setting, metric_index, self.seeds).flatten().collect());
             }
         }
     }
@@ -222,8 +233,9 @@ impl Conclusion<'_> {
     pub fn save(&self, db: &mut Connection, sweep: i64) -> Result<()> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         transaction.execute_batch(WORK_TABLES)?;
-        let insert =
-            |table, columns| rows::single_row_sql(&transaction, table, columns).map(|into| format!("INSERT INTO {into}"));
+        let insert = |table, columns| {
+            rows::single_row_sql(&transaction, table, columns).map(|into| format!("INSERT INTO {into}"))
+        };
         let add_shortfall = insert("shortfalls", 3)?;
         let add_estimate = insert("estimates", 12)?;
         transaction.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
@@ -239,7 +251,20 @@ impl Conclusion<'_> {
                 let wins = *winner == Some(row.setting);
                 transaction.execute(
                     &add_estimate,
-                    params![sweep, metric, row.setting, seeds, mean, low, high, baseline, difference, difference_low, difference_high, wins],
+                    params![
+                        sweep,
+                        metric,
+                        row.setting,
+                        seeds,
+                        mean,
+                        low,
+                        high,
+                        baseline,
+                        difference,
+                        difference_low,
+                        difference_high,
+                        wins
+                    ],
                 )?;
             }
         }

@@ -9,7 +9,7 @@ use serde_json::json;
 const CONFIG_BYTES: usize = 1 << 20;
 /// The number of retries for each part. A pod lost to a cluster disruption does not count.
 const RETRIES: u32 = 3;
-/*>>NOBODY_UID*/ const NOBODY: u32 = 65_534;
+const NOBODY_UID: u32 = 65_534;
 
 /// Returns the ConfigMap and the Job as a Kubernetes `List` in JSON.
 pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> Result<String> {
@@ -40,7 +40,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
     let pod = json!({
         "restartPolicy": "Never",
         "automountServiceAccountToken": false,
-        "securityContext": {"runAsNonRoot": true, "runAsUser": NOBODY, "fsGroup": NOBODY, "seccompProfile": {"type": "RuntimeDefault"}},
+        "securityContext": {"runAsNonRoot": true, "runAsUser": NOBODY_UID, "fsGroup": NOBODY_UID, "seccompProfile": {"type": "RuntimeDefault"}},
         "containers": [container],
         "volumes": [{"name": "plan", "configMap": {"name": name}}, {"name": "results", "persistentVolumeClaim": {"claimName": volume}}],
     });

@@ -27,7 +27,7 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
         merge_file(&mut db, part)?;
     }
     for (number, design, _) in trials::sweeps(&db)? {
-        if let Some(conclusion) = conclusion::of(&design, &Trials::read(&db, number, &design)?) {
+        if let Some(conclusion) = conclusion::from_trials(&design, &Trials::read(&db, number, &design)?) {
             conclusion.save(&mut db, number)?;
         }
     }
@@ -46,11 +46,15 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
             let incoming = Trials::read(&part, number, &design)?;
             // If the two designs differ in their number of seeds, keep the larger one.
             let existing = trials::find_sweep(db, &design, &scenario)?;
-            design = existing.map(|(_, existing)| existing).filter(|existing| existing.seeds >= design.seeds).unwrap_or(design);
+            design = existing
+                .map(|(_, existing)| existing)
+                .filter(|existing| existing.seeds >= design.seeds)
+                .unwrap_or(design);
             super::stored::note_other_versions(db, &design, &scenario)?;
             let mut merged = Trials::load(db, &design, &scenario)?;
             let mut new_trials = Vec::new();
-            for (index, trial) in incoming.all.into_iter().enumerate().filter_map(|(index, trial)| Some((index, trial?)))
+            for (index, trial) in
+                incoming.all.into_iter().enumerate().filter_map(|(index, trial)| Some((index, trial?)))
             {
                 match &merged.all[index] {
                     None => new_trials.push((index, trial)),

@@ -10,23 +10,23 @@ use switchyard::world::World;
 
 pub enum Metric {
     /// One of the standard metrics in `FIGURES`.
-    /*>>Standard*/ Figure(&'static Figure),
+    Standard(&'static Figure),
     /// A metric identified by its name in `expect`.
     Expectation(String),
 }
 
 impl Metric {
     /// Returns the metric for a stored key. Unknown keys are accepted, because the database may come from a version with more metrics.
-    /*>>from_key*/ pub fn of(key: &str) -> Self {
+    pub fn from_key(key: &str) -> Self {
         let definition = FIGURES.iter().find(|definition| definition.key == key || definition.plain_key() == key);
-        definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Figure)
+        definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
     /// Parses a metric name from a plan. Returns an error unless it is a standard metric or one that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
-        let metric = Self::of(name);
+        let metric = Self::from_key(name);
         match (&metric, scenario.has_metric(&released_name(name))) {
-            (Self::Figure(_), _) | (_, Ok(())) => Ok(metric),
+            (Self::Standard(_), _) | (_, Ok(())) => Ok(metric),
             (_, Err(message)) if name.contains('.') => Err(anyhow!(message)),
             _ => {
                 let keys: Vec<_> = FIGURES.iter().map(Figure::plain_key).collect();
@@ -39,24 +39,24 @@ impl Metric {
     /// Returns the key stored in a sweep's design. A standard metric uses its originally released name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
-            Self::Figure(definition) => definition.key,
+            Self::Standard(definition) => definition.key,
             Self::Expectation(name) => name,
         }
     }
 
     pub fn plain_key(&self) -> &str {
-        if let Self::Figure(definition) = self { definition.plain_key() } else { self.key() }
+        if let Self::Standard(definition) = self { definition.plain_key() } else { self.key() }
     }
 
     /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only latencies, waits and failover times are known to be better when lower.
-    /*>>unit_and_direction*/ pub fn scale(&self) -> (Unit, Better) {
+    pub fn unit_and_direction(&self) -> (Unit, Better) {
         let is_statistic = |name: &str| {
             [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
                 .iter()
                 .any(|fragment| name.contains(fragment))
         };
         match self {
-            Self::Figure(definition) => (definition.unit, definition.better),
+            Self::Standard(definition) => (definition.unit, definition.better),
             Self::Expectation(name) if is_statistic(&released_name(name)) => (Unit::Seconds, Better::Less),
             Self::Expectation(name) if expect::unit(name) == Some(expect::Unit::Seconds) => {
                 (Unit::Seconds, Better::Neither)
@@ -66,16 +66,16 @@ impl Metric {
     }
 
     /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this metric.
-    /*>>disqualifies*/ pub fn bars(&self, shortfall: Option<Work>) -> bool {
+    pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
         match self {
-            Self::Figure(definition) => definition.bars(shortfall),
-            Self::Expectation(_) => shortfall.is_some() && self.scale().1 == Better::Less,
+            Self::Standard(definition) => definition.disqualifies(shortfall),
+            Self::Expectation(_) => shortfall.is_some() && self.unit_and_direction().1 == Better::Less,
         }
     }
 
     pub fn value(&self, view: &View, world: &World) -> Option<f64> {
         match self {
-            Self::Figure(definition) => definition.measure(world, &view.metrics, &view.tally),
+            Self::Standard(definition) => definition.measure(world, &view.metrics, &view.tally),
             Self::Expectation(name) => expect::measured(view, world, name),
         }
     }

@@ -54,7 +54,9 @@ impl LoadedSweep {
     pub fn read(file: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
-        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), script_files, columns);
+        let read = || {
+            Self::from_plan(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), script_files, columns)
+        };
         read().with_context(|| name.to_owned())
     }
 
@@ -69,7 +71,7 @@ impl LoadedSweep {
         self.design.identity(&self.scenario)
     }
 
-    /*>>from_plan*/ fn of(mut plan: Plan, folder: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
+    fn from_plan(mut plan: Plan, folder: &Path, script_files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
         let relative_path = folder.join(&plan.scenario);
         let source = relative_path.to_str().filter(|_| relative_path.is_file()).unwrap_or(&plan.scenario);
@@ -89,8 +91,9 @@ impl LoadedSweep {
         let overrides: Vec<_> = script_files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
             columns.scenario(source, &overrides).context("scenario")?;
-        let title = [&plan.title, &base.scenario.title].into_iter().find(|title| !title.is_empty()).unwrap_or(&plan.scenario);
-        let keys: Vec<_> = plan.figures.iter().map(|name| Metric::of(name).key().to_owned()).collect();
+        let title =
+            [&plan.title, &base.scenario.title].into_iter().find(|title| !title.is_empty()).unwrap_or(&plan.scenario);
+        let keys: Vec<_> = plan.figures.iter().map(|name| Metric::from_key(name).key().to_owned()).collect();
         let design = Design {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -104,7 +107,8 @@ impl LoadedSweep {
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow_extra_bytes((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES);
         let metrics = design.figures.iter().map(|key| Metric::parse(key, &base.scenario)).collect::<Result<_>>()?;
-        let configure = |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
+        let configure =
+            |setting: &Setting| config_for(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
         notes.extend(scripts::unused_notes(script_files, scenarios.clone()));
@@ -116,10 +120,17 @@ impl LoadedSweep {
 
 /// Expands the values of one varied field: either a range such as `5..9`, or a list that may contain such ranges.
 fn values(spec: &Value) -> Option<Vec<Value>> {
-    let range =
-        |value: &Value| Some(race::expand_range(value.as_str()?)?.iter().filter_map(|number| number.parse().ok()).collect());
-    let list =
-        || Some(spec.as_array()?.iter().flat_map(|element| range(element).unwrap_or_else(|| vec![element.clone()])).collect());
+    let range = |value: &Value| {
+        Some(race::expand_range(value.as_str()?)?.iter().filter_map(|number| number.parse().ok()).collect())
+    };
+    let list = || {
+        Some(
+            spec.as_array()?
+                .iter()
+                .flat_map(|element| range(element).unwrap_or_else(|| vec![element.clone()]))
+                .collect(),
+        )
+    };
     range(spec).or_else(list)
 }
 
@@ -142,7 +153,8 @@ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
             .flat_map(|overrides| values.iter().map(move |value| [&overrides[..], &[(path, value)]].concat()))
             .collect();
     }
-    let settings = combinations.into_iter().map(|overrides| setting(overrides.into_iter())).collect::<Result<Vec<_>>>()?;
+    let settings =
+        combinations.into_iter().map(|overrides| setting(overrides.into_iter())).collect::<Result<Vec<_>>>()?;
     let mut names = BTreeSet::new();
     if let Some(duplicate) = settings.iter().find(|setting| !names.insert(&setting.name)) {
         bail!("{} occurs twice", duplicate.name);
@@ -153,7 +165,8 @@ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
 /// Builds a setting from field paths and values, with the same path syntax and naming as `switchyard race`.
 fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
     let overrides: Vec<_> = overrides.map(|(path, value)| format!("{path}={value}")).collect();
-    race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") }).map_err(anyhow::Error::msg)
+    race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") })
+        .map_err(anyhow::Error::msg)
 }
 
 fn pairs(setting: &Setting) -> Vec<(&str, &str)> {

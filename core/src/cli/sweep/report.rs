@@ -39,7 +39,7 @@ fn row_note(row: &Row, seeds: usize) -> String {
         _ if row.is_barred => "leaves work undone".to_owned(),
         _ if row.fails_expectations => "fails expectations".to_owned(),
         _ if row.gaps.missing > 0 => format!("no value with {} of {seeds} seeds", row.gaps.missing),
-        Some(difference) if !difference.is_clear() => "not significant".to_owned(),
+        Some(difference) if !difference.is_significant() => "not significant".to_owned(),
         _ => String::new(),
     }
 }
@@ -47,7 +47,7 @@ fn row_note(row: &Row, seeds: usize) -> String {
 fn percentile_table(comparison: &Comparison) -> String {
     let line = |row: &Row| {
         let [median, p99, max] =
-            Percentiles::values(row.percentiles).map(|value| spread(Estimate::of(value.as_slice())));
+            Percentiles::values(row.percentiles).map(|value| spread(Estimate::from_values(value.as_slice())));
         [row.setting.to_owned(), median, p99, max]
     };
     let [median, p99, max] = Percentiles::NAMES;
@@ -62,12 +62,12 @@ fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> Stri
     let borderline_lines = sometimes
         .map(|(name, met)| format!("{name} meets them with {met} of {seeds} seeds, so it is too close to call.\n"));
     let first = if met.is_empty() {
-String::new()
-} else if always.is_empty() {
-"No setting meets them with every seed.\n".to_owned()
-} else {
-format!("These meet them with every seed: {}.\n", always.join(", "))
-};
+        String::new()
+    } else if always.is_empty() {
+        "No setting meets them with every seed.\n".to_owned()
+    } else {
+        format!("These meet them with every seed: {}.\n", always.join(", "))
+    };
     [first].into_iter().chain(borderline_lines).collect()
 }
 
@@ -103,7 +103,7 @@ pub fn headline(comparison: &Comparison) -> String {
         None if comparison.better == Better::Neither || comparison.rows.len() == 1 => String::new(),
         None => ": no setting is clearly best".to_owned(),
     };
-    format!("{}{unit}{verdict}", Metric::of(comparison.figure).plain_key())
+    format!("{}{unit}{verdict}", Metric::from_key(comparison.figure).plain_key())
 }
 
 /// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone, a final `undone` column holds that fraction, from 0 to 1.
@@ -138,7 +138,7 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
         let (replication, setting) = trials.replication_and_setting(index);
         let name = &design.settings[setting].name;
         let fingerprint = format!("{:016x}", trial.fingerprint);
-        let unmet = trial.unmet_claims.as_deref().map(text_cell);
+        let unmet = trial.unmet_expectations.as_deref().map(text_cell);
         csv.serialize((text_cell(name), design.seed(replication), fingerprint, unmet, &trial.values))?;
     }
     Ok(String::from_utf8(csv.into_inner()?)?)

@@ -42,7 +42,8 @@ pub(super) fn advance_job(sweep: &LoadedSweep, db: &mut Connection, options: &Op
     let array = ranges(&parts);
     let partitioning = (sweep.design.seeds, options.parts);
     if let Some(previous_job) = previous_job.filter(|previous_job| previous_job.cut == partitioning) {
-        let failure_message = format!("parts {array} of job {} ended unfinished: {}", previous_job.job, log(&folder, &parts));
+        let failure_message =
+            format!("parts {array} of job {} ended unfinished: {}", previous_job.job, describe_log(&folder, &parts));
         // Fail if the job made no progress. Otherwise a polling loop would resubmit a failing job forever.
         ensure!(
             trials.completed_count() != previous_job.trials,
@@ -75,7 +76,7 @@ fn merge_parts(db: &mut Connection, folder: &Path) -> Result<()> {
 }
 
 /// Returns a message with the path and last line of the log of the first of `parts`.
-/*>>describe_log*/ fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
+fn describe_log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     let file = folder.join(format!("part-{}.log", parts.first().unwrap_or(&1)));
     let text = fs::read(&file).unwrap_or_default();
     match String::from_utf8_lossy(&text).trim_end().lines().next_back() {

@@ -22,7 +22,7 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     let mut sweeps = Vec::new();
     for (sweep, design, _) in trials::sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
-        let state = if conclusion::of(&design, &trials).is_some() { "finished" } else { "unfinished" };
+        let state = if conclusion::from_trials(&design, &trials).is_some() { "finished" } else { "unfinished" };
         let trials = trials.completed_count();
         let planned = design.trials();
         sweeps.push(StoredSweep { sweep, title: design.title, version: design.version, state, trials, planned });
@@ -61,7 +61,7 @@ pub fn result(db: &Connection, number: u32, as_json: bool, with_percentiles: boo
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
     let incomplete_message = || format!("it has {} of {} trials", trials.completed_count(), design.trials());
-    let mut conclusion = conclusion::of(&design, &trials).with_context(incomplete_message)?;
+    let mut conclusion = conclusion::from_trials(&design, &trials).with_context(incomplete_message)?;
     if with_percentiles {
         conclusion.add_percentiles(&trials);
     }

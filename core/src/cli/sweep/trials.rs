@@ -11,7 +11,7 @@ use switchyard::race::Work;
 pub struct Trial {
     pub fingerprint: u64,
     /// A description of the unmet expectations, if any.
-    /*>>unmet_expectations*/ pub unmet_claims: Option<String>,
+    pub unmet_expectations: Option<String>,
     /// The value of each metric, in the design's order.
     pub values: Vec<Option<f64>>,
     /// The totals of offered and undone work, or `None` if the trial was stored by a version without the `trial_work` table.
@@ -21,8 +21,8 @@ pub struct Trial {
 impl Trial {
     /// Returns whether both trials could be the same run. `work` is ignored, because it follows from the run and one trial may lack it. The wording of unmet expectations is ignored, because it differs between versions.
     pub fn agrees_with(&self, other: &Self) -> bool {
-        (self.fingerprint, self.unmet_claims.is_some(), &self.values)
-            == (other.fingerprint, other.unmet_claims.is_some(), &other.values)
+        (self.fingerprint, self.unmet_expectations.is_some(), &self.values)
+            == (other.fingerprint, other.unmet_expectations.is_some(), &other.values)
     }
 }
 
@@ -33,7 +33,7 @@ pub struct Trials {
     pub has_reserved_utilisation: bool,
     /// The sweep's key. It identifies the sweep even if `sweep_number` is reused after a deletion.
     key: String,
-    /*>>setting_count*/ settings: usize,
+    setting_count: usize,
     /// The trials ordered by seed and then by setting, with `None` for those not yet run.
     pub all: Vec<Option<Trial>>,
 }
@@ -83,7 +83,14 @@ impl Trials {
              FROM trial_rows JOIN trial_values USING (sweep, replication, setting) WHERE sweep = ? AND replication < ?",
         )?;
         for row in query.query_map(params![sweep_number, design.seeds], |row| row.try_into())? {
-            let (replication, setting, metric_index, value, fingerprint, unmet_expectations): (u32, u16, u16, _, String, _) = row?;
+            let (replication, setting, metric_index, value, fingerprint, unmet_expectations): (
+                u32,
+                u16,
+                u16,
+                _,
+                String,
+                _,
+            ) = row?;
             let setting = usize::from(setting);
             let metric_index = usize::from(metric_index);
             ensure!(
@@ -91,13 +98,13 @@ impl Trials {
                 "sweep {sweep_number} has a trial that is not in its design"
             );
             let fingerprint = u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
-            let empty = || Trial { fingerprint, unmet_claims: unmet_expectations, values: vec![None; metric_count], work: None };
+            let empty = || Trial { fingerprint, unmet_expectations, values: vec![None; metric_count], work: None };
             all[replication as usize * setting_count + setting].get_or_insert_with(empty).values[metric_index] = value;
         }
         let (key, scenario): (_, String) =
             db.query_row("SELECT key, scenario FROM sweeps WHERE sweep = ?", [sweep_number], |row| row.try_into())?;
         let has_reserved_utilisation = design.has_reserved_utilisation(&scenario);
-        let mut trials = Self { sweep_number, has_reserved_utilisation, key, settings: setting_count, all };
+        let mut trials = Self { sweep_number, has_reserved_utilisation, key, setting_count, all };
         if db.table_exists(None, "trial_work")? {
             trials.read_work(db)?;
         }
@@ -109,9 +116,12 @@ impl Trials {
             "SELECT replication, setting, offered, undone, in_flight, stuck, utilisation
              FROM trial_work WHERE sweep = ? AND setting < ?",
         )?;
-        for row in query.query_map([self.sweep_number, self.settings as i64], |row| row.try_into())? {
-            let (replication, setting, offered, undone, in_flight, stuck, utilisation): (u32, u16, _, _, _, _, _) = row?;
-            if let Some(Some(trial)) = self.all.get_mut(replication as usize * self.settings + usize::from(setting)) {
+        for row in query.query_map([self.sweep_number, self.setting_count as i64], |row| row.try_into())? {
+            let (replication, setting, offered, undone, in_flight, stuck, utilisation): (u32, u16, _, _, _, _, _) =
+                row?;
+            if let Some(Some(trial)) =
+                self.all.get_mut(replication as usize * self.setting_count + usize::from(setting))
+            {
                 trial.work = Some(Work::new([offered, undone, in_flight, stuck, utilisation]));
             }
         }
@@ -124,23 +134,27 @@ impl Trials {
 
     /// Returns the replication (seed index) and the setting index of the trial at `index` in `all`.
     pub fn replication_and_setting(&self, index: usize) -> (usize, usize) {
-        (index / self.settings, index % self.settings)
+        (index / self.setting_count, index % self.setting_count)
     }
 
     /// Returns one metric's values for `setting` over the first `seeds` seeds.
     pub fn values(&self, setting: usize, metric_index: usize, seeds: usize) -> impl Iterator<Item = Option<f64>> {
-        self.all[setting..].iter().step_by(self.settings).take(seeds).map(move |trial| trial.as_ref()?.values[metric_index])
+        self.all[setting..]
+            .iter()
+            .step_by(self.setting_count)
+            .take(seeds)
+            .map(move |trial| trial.as_ref()?.values[metric_index])
     }
 
     /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the expectations.
     pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
-        let trials = self.all[setting..].iter().step_by(self.settings).take(seeds).flatten();
-        trials.filter(|trial| trial.unmet_claims.is_none()).count()
+        let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds).flatten();
+        trials.filter(|trial| trial.unmet_expectations.is_none()).count()
     }
 
     /// Returns the mean work totals of `setting` over the first `seeds` seeds, skipping trials without them.
     pub fn mean_work(&self, setting: usize, seeds: usize) -> Work {
-        let trials = self.all[setting..].iter().step_by(self.settings).take(seeds);
+        let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds);
         Work::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
     }
 
@@ -153,7 +167,10 @@ impl Trials {
         ensure!(sweep_exists, "sweep {} was deleted meanwhile", self.sweep_number);
         transaction.execute_batch(WORK_TABLES)?;
         let insert = |table, columns| {
-            transaction.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::single_row_sql(&transaction, table, columns)?))
+            transaction.prepare_cached(&format!(
+                "INSERT OR IGNORE INTO {}",
+                rows::single_row_sql(&transaction, table, columns)?
+            ))
         };
         let mut inserts = [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
         let [add_trial, add_value, add_work] = &mut inserts;
@@ -169,7 +186,7 @@ impl Trials {
                 setting,
                 seed,
                 fingerprint,
-                trial.unmet_claims
+                trial.unmet_expectations
             ])?;
             for (metric_index, value) in (0_u32..).zip(&trial.values) {
                 add_value.execute(params![self.sweep_number, replication, setting, metric_index, value])?;

@@ -59,7 +59,7 @@ pub fn run(
             let is_cancelled = &is_cancelled;
             thread::Builder::new().spawn_scoped(scope, move || {
                 while let Some(&(index, (replication, setting))) = pending.get(next.fetch_add(1, Relaxed))
-                    && let Some(trial) = trial(sweep, setting, design.seed(replication), is_cancelled).transpose()
+                    && let Some(trial) = run_trial(sweep, setting, design.seed(replication), is_cancelled).transpose()
                     && sender.send(trial.map(|trial| (index, trial))).is_ok()
                 {}
             })?;
@@ -68,7 +68,8 @@ pub fn run(
         let mut store_results = || -> Result<()> {
             while let Ok(first) = receiver.recv() {
                 thread::sleep(BATCH_WINDOW);
-                let batch: Vec<_> = [first].into_iter().chain(receiver.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
+                let batch: Vec<_> =
+                    [first].into_iter().chain(receiver.try_iter().take(BACKLOG)).collect::<Result<_>>()?;
                 completed_count += batch.len();
                 trials.add(db, design, batch)?;
                 progress::show(&bar, completed_count as u64, String::new);
@@ -87,7 +88,7 @@ pub fn run(
 }
 
 /// Runs one trial. Returns `None` if `is_cancelled` is set before it finishes.
-/*>>run_trial*/ fn trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_cancelled: &AtomicBool) -> Result<Option<Trial>> {
+fn run_trial(sweep: &LoadedSweep, setting: usize, seed: u64, is_cancelled: &AtomicBool) -> Result<Option<Trial>> {
     let mut config = sweep.configs[setting].clone();
     config.scenario.seed = seed;
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
@@ -103,13 +104,14 @@ pub fn run(
     world.check_scripts().with_context(trial_name)?;
     let view = world.view();
     let expectations = expect::claims(&config.scenario, &view, &world);
-    let unmet: Vec<_> = expectations.iter().filter(|expectation| !expectation.is_met()).map(ToString::to_string).collect();
+    let unmet: Vec<_> =
+        expectations.iter().filter(|expectation| !expectation.is_met()).map(ToString::to_string).collect();
     // Normalise NaN and negative zero, which SQLite does not preserve, so that a stored trial reads back unchanged.
     let storable = |value: f64| (!value.is_nan()).then_some(value + 0.0);
     Ok(Some(Trial {
         fingerprint: fingerprint.value(),
-        unmet_claims: (!unmet.is_empty()).then(|| unmet.join("; ")),
+        unmet_expectations: (!unmet.is_empty()).then(|| unmet.join("; ")),
         values: sweep.metrics.iter().map(|metric| metric.value(&view, &world).and_then(storable)).collect(),
-        work: Some(Work::of(&view)),
+        work: Some(Work::from_view(&view)),
     }))
 }

@@ -73,7 +73,7 @@ pub struct ClusterNode {
     pub log: NodeLog,
     /// The beginning of the latest message sent to the node.
     pub last_input: Option<String>,
-    /*>>uses_virtual_time*/ has_joined: bool,
+    uses_virtual_time: bool,
     /// The process's CPU wait counters at the start of client operations.
     initial_waits: CpuWaits,
 }
@@ -85,7 +85,7 @@ impl<'a> Cluster<'a> {
             log,
             last_input: None,
             command: None,
-            has_joined: false,
+            uses_virtual_time: false,
             initial_waits: CpuWaits::default(),
         };
         Self {
@@ -129,13 +129,13 @@ impl<'a> Cluster<'a> {
     /// Returns an `Abort` for a node that exited unnoticed, because one of its children keeps its output pipe open.
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.nodes.iter_mut().enumerate();
-        members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit_status()?)))
+        members.find_map(|(node, member)| Some(Abort::new(node, member.process.as_mut()?.exit_status()?)))
     }
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
         let command = self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
         self.nodes[node].command = Some(command);
-        self.nodes[node].has_joined = false;
+        self.nodes[node].uses_virtual_time = false;
     }
 
     /// Spawns `node` for its first input, and one following node for each additional core. In virtual time, starting all nodes at once would only delay its answer, and they may turn out not to be needed.
@@ -143,7 +143,7 @@ impl<'a> Cluster<'a> {
         for member in self.nodes[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
                 member.process =
-                    Some(Process::start(command).map_err(|error| self.setup.program.why_not_started(&error))?);
+                    Some(Process::start(command).map_err(|error| self.setup.program.describe_start_error(&error))?);
             }
         }
         Ok(())
@@ -152,7 +152,8 @@ impl<'a> Cluster<'a> {
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
         self.start_from(node)?;
         self.input_count += 1;
-        if self.setup.clock == Clock::Auto && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
+        if self.setup.clock == Clock::Auto
+            && self.input_count > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
         {
             self.needs_real_time = true;
             return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
@@ -162,7 +163,7 @@ impl<'a> Cluster<'a> {
         line.inspect(|line| member.last_input = Some(cut(line, 300)));
         self.last_input_at = self.stopwatch.elapsed();
         let process = member.process.as_mut().expect("the host tells nothing to a node that is down");
-        match (line, member.has_joined) {
+        match (line, member.uses_virtual_time) {
             (Some(line), false) => process.write(&[line]),
             (Some(line), true) => process.write(&[&format!("{{\"now\":{},", now.0), &line[1..]]),
             (None, _) => process.write(&[&format!("{{\"now\":{}}}", now.0)]),
@@ -212,12 +213,12 @@ impl<'a> Cluster<'a> {
             let control = (!line.contains("\"body\"")).then(|| serde_json::from_str::<Value>(&line).ok());
             let control = control.flatten().unwrap_or_default();
             match (control["clock"].as_str(), control.get("idle")) {
-                (Some("virtual"), _) => member.has_joined = true,
+                (Some("virtual"), _) => member.uses_virtual_time = true,
                 (Some(_), _) => {
                     let reason = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
                     return Err(self.abort_virtual_time(node, format!("asks for real time: {reason}")));
                 }
-                _ if !member.has_joined => {
+                _ if !member.uses_virtual_time => {
                     let reason = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
                     return Err(self.abort_virtual_time(node, reason.to_owned()));
                 }
@@ -226,9 +227,8 @@ impl<'a> Cluster<'a> {
                     return Ok(Some((now, node, Output::Alarm(idle.as_u64().map(Time)))));
                 }
                 _ if runs_into_idle(&line) => {
-                    return Err(
-                        Abort::by(node, "printed a message without a line break and a flush after it").with_line(&line)
-                    );
+                    return Err(Abort::new(node, "printed a message without a line break and a flush after it")
+                        .with_line(&line));
                 }
                 _ => return Ok(Some((now, node, Output::Line(line)))),
             }
@@ -238,7 +238,7 @@ impl<'a> Cluster<'a> {
 
     fn abort_virtual_time(&mut self, node: usize, reason: String) -> Abort {
         self.needs_real_time = true;
-        Abort::by(node, reason)
+        Abort::new(node, reason)
     }
 }
 
@@ -250,8 +250,8 @@ impl Nodes for Cluster<'_> {
         let process = self.nodes[node].process.as_ref();
         match input {
             Input::Start(seed) => self.prepare(now, node, seed),
-            Input::Line(line) => self.write(now, node, Some(line)).map_err(|reason| Abort::by(node, reason))?,
-            Input::Alarm => self.write(now, node, None).map_err(|reason| Abort::by(node, reason))?,
+            Input::Line(line) => self.write(now, node, Some(line)).map_err(|reason| Abort::new(node, reason))?,
+            Input::Alarm => self.write(now, node, None).map_err(|reason| Abort::new(node, reason))?,
             Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
             Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
             Input::Kill => self.nodes[node].stop(),
@@ -287,7 +287,7 @@ fn runs_into_idle(line: &str) -> bool {
 
 impl ClusterNode {
     fn waits_now(&self) -> CpuWaits {
-        self.process.as_ref().map(|process| CpuWaits::of(process.id())).unwrap_or_default()
+        self.process.as_ref().map(|process| CpuWaits::for_process(process.id())).unwrap_or_default()
     }
 
     fn next_line(&mut self, node: usize) -> Result<Option<String>, Abort> {
@@ -306,7 +306,7 @@ impl ClusterNode {
 
     fn abort(&self, node: usize, reason: String) -> Abort {
         let line = self.process.as_ref().and_then(Process::unfinished_line);
-        line.iter().fold(Abort::by(node, reason), |abort, line| abort.with_line(line))
+        line.iter().fold(Abort::new(node, reason), |abort, line| abort.with_line(line))
     }
 
     fn stop(&mut self) {

@@ -11,7 +11,7 @@ pub struct CpuWaits {
 }
 
 impl CpuWaits {
-    /*>>for_process*/ pub fn of(process: u32) -> Self {
+    pub fn for_process(process: u32) -> Self {
         let mut waits = Self::default();
         let mut processes = vec![u64::from(process)];
         while let Some(process) = processes.pop() {

@@ -1,8 +1,8 @@
 //! Tests a program against a challenge for `switchyard grade`, without printing anything or saving files.
 
-use super::runner::ProgramRunner;
 use super::cluster::Clock;
 use super::program::Program;
+use super::runner::ProgramRunner;
 use anyhow::{Result, bail};
 use std::path::Path;
 use switchyard::lab::workbench::{Challenge, Script};
@@ -15,7 +15,7 @@ const SEEDS: u64 = 3;
 /// Whether a program has passed, and why.
 pub struct Grade {
     pub is_passed: bool,
-    /*>>message*/ pub sentence: String,
+    pub message: String,
 }
 
 /// Runs every test of a challenge, and judges by the strict rules and the thresholds. A program that crashes has not passed.
@@ -31,14 +31,14 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
         let outcome = runner.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
         if let Some(crash) = outcome.crash {
-            return Ok(Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&crash)) });
+            return Ok(Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&crash)) });
         }
         let verdict = outcome.run.judge();
         message = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
         match verdict.reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
             Holds::Yes => {}
             Holds::No => {
-                return Ok(Grade { is_passed: false, sentence: format!("{message} (seed {seed}, strict rules)") });
+                return Ok(Grade { is_passed: false, message: format!("{message} (seed {seed}, strict rules)") });
             }
             Holds::Unknown => unknown = Some(format!("{message} (seed {seed})")),
         }
@@ -47,8 +47,8 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
         bail!(unknown);
     }
     Ok(match runner.try_two_lines(&tests[0])? {
-        Some(note) => Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&note)) },
-        None => Grade { is_passed: true, sentence: message },
+        Some(note) => Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&note)) },
+        None => Grade { is_passed: true, message },
     })
 }
 

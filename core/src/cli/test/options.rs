@@ -149,7 +149,8 @@ impl Options {
     /// Returns a note if an argument for the tested program was probably meant as a flag, such as one with an en dash.
     pub fn misplaced_flag(&self) -> Option<String> {
         let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
-        let is_stray = |argument: &&str| argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument);
+        let is_stray =
+            |argument: &&str| argument.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == argument);
         let argument = self.arguments.iter().filter_map(|argument| argument.to_str()).find(is_stray)?;
         Some(format!(
             "{argument:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
@@ -202,8 +203,11 @@ fn parse_seconds(text: &str) -> Result<Duration, &'static str> {
 
 fn parse_milliseconds(text: &str) -> Result<Duration, &'static str> {
     let has_unit = text.ends_with(char::is_alphabetic);
-    let time =
-        if has_unit { text.parse().ok() } else { text.parse().ok().map(|millis: u32| Duration::from_millis(millis.into())) };
+    let time = if has_unit {
+        text.parse().ok()
+    } else {
+        text.parse().ok().map(|millis: u32| Duration::from_millis(millis.into()))
+    };
     time.ok_or("expected whole milliseconds, or a time such as 500us or 1s")
 }
 

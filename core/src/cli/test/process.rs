@@ -62,11 +62,20 @@ impl Process {
         }
         supervise();
         let mut child = command.spawn()?;
-        let group = ProcessGroup::of(child.id());
+        let group = ProcessGroup::from_leader(child.id());
         let stdin = child.stdin.take().expect("it is piped");
         let stdout = child.stdout.take();
         let stderr = child.stderr.take();
-        let process = Self { child, group, stdin, stdout, stderr, unwritten: VecDeque::new(), partial: Vec::new(), lines: VecDeque::new() };
+        let process = Self {
+            child,
+            group,
+            stdin,
+            stdout,
+            stderr,
+            unwritten: VecDeque::new(),
+            partial: Vec::new(),
+            lines: VecDeque::new(),
+        };
         for descriptor in process.descriptors() {
             // SAFETY: the descriptor is open, and this call takes no pointer.
             unsafe { libc::fcntl(descriptor, libc::F_SETFL, libc::O_NONBLOCK) };
@@ -103,7 +112,11 @@ impl Process {
     }
 
     /// Writes to or reads from each pipe that [`poll`] reported as ready.
-    pub fn exchange(&mut self, ReadyPipes { stdin, stdout, stderr }: ReadyPipes, log: &mut NodeLog) -> Result<(), String> {
+    pub fn exchange(
+        &mut self,
+        ReadyPipes { stdin, stdout, stderr }: ReadyPipes,
+        log: &mut NodeLog,
+    ) -> Result<(), String> {
         if stdin {
             self.flush();
         }
@@ -202,5 +215,12 @@ pub fn poll<'p>(processes: impl Iterator<Item = &'p Process>, timeout: Duration)
     }
     // SAFETY: the pointer and the length come from the same vector. On an error no pipe is marked as ready, and the caller polls again.
     unsafe { libc::poll(watched.as_mut_ptr(), watched.len() as libc::nfds_t, milliseconds) };
-    watched.chunks(3).map(|pipes| ReadyPipes { stdin: pipes[0].revents != 0, stdout: pipes[1].revents != 0, stderr: pipes[2].revents != 0 }).collect()
+    watched
+        .chunks(3)
+        .map(|pipes| ReadyPipes {
+            stdin: pipes[0].revents != 0,
+            stdout: pipes[1].revents != 0,
+            stderr: pipes[2].revents != 0,
+        })
+        .collect()
 }

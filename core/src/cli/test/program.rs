@@ -28,7 +28,9 @@ impl Program {
                 path != "go",
                 "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
             );
-            let absolute = |argument: &OsString| fs::canonicalize(argument).map_or_else(|_| argument.clone(), PathBuf::into_os_string);
+            let absolute = |argument: &OsString| {
+                fs::canonicalize(argument).map_or_else(|_| argument.clone(), PathBuf::into_os_string)
+            };
             return Ok(Self {
                 path: interpreter,
                 arguments: arguments.iter().map(absolute).collect(),
@@ -59,7 +61,7 @@ impl Program {
         command
     }
 
-    /*>>describe_start_error*/ pub fn why_not_started(&self, error: &io::Error) -> String {
+    pub fn describe_start_error(&self, error: &io::Error) -> String {
         let is_script = matches!(error.raw_os_error(), Some(libc::ENOENT | libc::ENOEXEC));
         let hint = if is_script { "; a script must name its interpreter, as in #!/usr/bin/env python3" } else { "" };
         format!("cannot be started from {}: {error}{hint}", self.path.display())

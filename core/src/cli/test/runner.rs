@@ -30,7 +30,7 @@ pub struct ProcessRun {
     /// Notes about nodes that stopped answering and logs that were truncated.
     pub notes: Vec<String>,
     /// The reason why the program cannot run in virtual time, if this run revealed one.
-    /*>>real_time_reason*/ obstacle: Option<String>,
+    real_time_reason: Option<String>,
     /// A description of where a second run of the same script diverged from this one.
     pub divergence: Option<String>,
 }
@@ -45,15 +45,15 @@ impl ProgramRunner {
         on_fallback: &mut dyn FnMut(&str),
     ) -> Result<ProcessRun> {
         let (outcome, second) = std::thread::scope(|threads| {
-            let second =
-                (check_determinism && self.clock != Clock::Real).then(|| threads.spawn(|| self.run_once(test, script, None)));
+            let second = (check_determinism && self.clock != Clock::Real)
+                .then(|| threads.spawn(|| self.run_once(test, script, None)));
             (self.run_once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
         });
         let mut outcome = outcome?;
-        if let Some(second) = second.transpose()?.filter(|_| outcome.obstacle.is_none()) {
-            outcome.divergence = second.obstacle.or_else(|| outcome.run.divergence_from(&second.run));
+        if let Some(second) = second.transpose()?.filter(|_| outcome.real_time_reason.is_none()) {
+            outcome.divergence = second.real_time_reason.or_else(|| outcome.run.divergence_from(&second.run));
         }
-        match outcome.obstacle.as_ref().or(outcome.divergence.as_ref()) {
+        match outcome.real_time_reason.as_ref().or(outcome.divergence.as_ref()) {
             Some(reason) if self.clock == Clock::Auto => {
                 on_fallback(reason);
                 self.clock = Clock::Real;
@@ -78,8 +78,9 @@ impl ProgramRunner {
         let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
         while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
-            is_healthy =
-                process.exchange(ready, &mut log).is_ok() && !process.is_output_drained() && stopwatch.elapsed() < timeout;
+            is_healthy = process.exchange(ready, &mut log).is_ok()
+                && !process.is_output_drained()
+                && stopwatch.elapsed() < timeout;
         }
         process.stop(&mut log);
         Ok((!is_healthy).then(|| {
@@ -116,7 +117,7 @@ impl ProgramRunner {
         run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
         run.lag = cluster.lag();
         cluster.stop();
-        let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
+        let describe_abort = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.reason);
         let crash = run.abort.as_ref().map(|abort| {
             let mut message = describe_abort(abort);
             let member = &cluster.nodes[abort.node];
@@ -130,7 +131,8 @@ impl ProgramRunner {
         let needs_real_time = |abort: &&Abort| {
             cluster.needs_real_time || run.initialised_at.is_none() && cluster.nodes[abort.node].last_input.is_some()
         };
-        let real_time_reason = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(needs_real_time).map(describe_abort);
+        let real_time_reason =
+            run.abort.as_ref().filter(|_| clock != Clock::Real).filter(needs_real_time).map(describe_abort);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let name = &test.nodes[node];
             let log = cluster.nodes[node].log.tail_section();
@@ -138,6 +140,6 @@ impl ProgramRunner {
         });
         let flooded = cluster.nodes.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_truncated());
         let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
-        Ok(ProcessRun { run, crash, notes, obstacle: real_time_reason, divergence: None })
+        Ok(ProcessRun { run, crash, notes, real_time_reason, divergence: None })
     }
 }

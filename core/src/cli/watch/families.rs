@@ -43,13 +43,15 @@ const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> S
 pub const INFO: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
 
 pub const FAMILIES: &[MetricFamily] = &[
-    gauge("simulated_seconds", "Simulated time.", |view| one(view.now.as_secs_f64())),
-    counter("tasks_arrived", "Tasks that clients sent.", |view| one(view.tally.arrived as f64)),
-    counter("tasks_completed", "Tasks recorded as done.", |view| one(view.tally.completed as f64)),
-    counter("tasks_rejected", "Tasks that were rejected.", |view| one(view.tally.rejected as f64)),
-    counter("tasks_requeued", "Tasks requeued because their node was lost.", |view| one(view.tally.requeued as f64)),
-    gauge("tasks_waiting", "Tasks that wait.", |view| one(view.tally.waiting as f64)),
-    gauge("tasks_running", "Tasks that run.", |view| one(view.tally.running as f64)),
+    gauge("simulated_seconds", "Simulated time.", |view| single_sample(view.now.as_secs_f64())),
+    counter("tasks_arrived", "Tasks that clients sent.", |view| single_sample(view.tally.arrived as f64)),
+    counter("tasks_completed", "Tasks recorded as done.", |view| single_sample(view.tally.completed as f64)),
+    counter("tasks_rejected", "Tasks that were rejected.", |view| single_sample(view.tally.rejected as f64)),
+    counter("tasks_requeued", "Tasks requeued because their node was lost.", |view| {
+        single_sample(view.tally.requeued as f64)
+    }),
+    gauge("tasks_waiting", "Tasks that wait.", |view| single_sample(view.tally.waiting as f64)),
+    gauge("tasks_running", "Tasks that run.", |view| single_sample(view.tally.running as f64)),
     summary("task_turnaround_seconds", "From arrival to completion; quantiles are over the whole run.", |view| {
         quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks)
     }),
@@ -57,7 +59,7 @@ pub const FAMILIES: &[MetricFamily] = &[
         quantiles(&view.metrics.all.wait, view.metrics.all.tasks)
     }),
     gauge("workers_down", "Workers that the detector believes to be down.", |view| {
-        one(in_service(view).filter(|worker| worker.suspected).count() as f64)
+        single_sample(in_service(view).filter(|worker| worker.suspected).count() as f64)
     }),
     gauge("worker_up", "1 unless the worker is crashed or paused.", |view| {
         by_worker(view, |worker| matches!(worker.health, Health::Up | Health::Slow).into())
@@ -84,15 +86,18 @@ pub const FAMILIES: &[MetricFamily] = &[
         if_replicated(view, view.control_tally.entries)
     }),
     counter("requests_started", "Requests that clients began.", |view| {
-        view.metrics.clients().map_or_else(Vec::new, |clients| one(clients.requests as f64))
+        view.metrics.clients().map_or_else(Vec::new, |clients| single_sample(clients.requests as f64))
     }),
     counter("requests", "Requests that ended.", |view| {
-        let outcomes =
-            view.metrics.clients().into_iter().flat_map(|clients| [("answered", clients.answered), ("failed", clients.failed)]);
+        let outcomes = view
+            .metrics
+            .clients()
+            .into_iter()
+            .flat_map(|clients| [("answered", clients.answered), ("failed", clients.failed)]);
         outcomes.map(|(outcome, count)| (labels(&[("outcome", outcome)]), count as f64)).collect()
     }),
     counter("attempts", "Attempts at requests.", |view| {
-        view.metrics.clients().map_or_else(Vec::new, |clients| one(clients.attempts as f64))
+        view.metrics.clients().map_or_else(Vec::new, |clients| single_sample(clients.attempts as f64))
     }),
     summary("request_duration_seconds", "From a request to its answer; quantiles are over the whole run.", |view| {
         view.metrics.clients().map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
@@ -123,7 +128,9 @@ pub fn scrape_text(info_labels: &str, world: &World) -> String {
     let view = world.view();
     let families = FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
     let mut text = String::new();
-    for (family, samples) in families.chain([(&INFO, vec![(info_labels.to_owned(), 1.0)])]).filter(|(_, samples)| !samples.is_empty()) {
+    for (family, samples) in
+        families.chain([(&INFO, vec![(info_labels.to_owned(), 1.0)])]).filter(|(_, samples)| !samples.is_empty())
+    {
         let name = family.sample_name();
         text += &family.help_and_type(&name);
         text.extend(samples.iter().map(|(suffix, value)| format!("{name}{suffix} {value}\n")));
@@ -150,12 +157,12 @@ fn labels(pairs: &[(&str, &str)]) -> String {
     format!("{{{}}}", pairs.join(","))
 }
 
-/*>>single_sample*/ fn one(value: f64) -> Samples {
+fn single_sample(value: f64) -> Samples {
     vec![(String::new(), value)]
 }
 
 fn if_replicated(view: &View, count: u64) -> Samples {
-    view.protocol.map_or_else(Vec::new, |_| one(count as f64))
+    view.protocol.map_or_else(Vec::new, |_| single_sample(count as f64))
 }
 
 fn in_service(view: &View) -> impl Iterator<Item = &WorkerView> {

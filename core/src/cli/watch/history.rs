@@ -12,7 +12,7 @@ const SAMPLES_MAX: usize = 11_000;
 const POINTS_MAX: usize = 5_000_000;
 
 pub struct MetricsHistory {
-    /*>>interval*/ every: Duration,
+    interval: Duration,
     /// The times of the samples. All are multiples of `interval` except the last, which is the end of the run rounded up to a millisecond.
     sample_times: Vec<Time>,
     /// The points of each series, indexed by metric family and then by the name's suffix, such as its labels.
@@ -23,11 +23,11 @@ type Points = Vec<(Time, f64)>;
 
 impl MetricsHistory {
     pub fn new(interval: Duration) -> Self {
-        Self { every: interval, sample_times: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
+        Self { interval, sample_times: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
     }
 
     pub fn next_sample(&self) -> Time {
-        Time(self.every.0.saturating_mul(self.sample_times.len() as u64))
+        Time(self.interval.0.saturating_mul(self.sample_times.len() as u64))
     }
 
     pub fn add(&mut self, world: &World) {
@@ -35,10 +35,13 @@ impl MetricsHistory {
         // Thin out only at an even sample count, so that the new sample falls on the doubled interval.
         if (self.sample_times.len() >= SAMPLES_MAX || points >= POINTS_MAX) && self.sample_times.len().is_multiple_of(2)
         {
-            self.every = Duration(self.every.0.saturating_mul(2));
-            let is_retained = |at: Time| at.0.is_multiple_of(self.every.0);
+            self.interval = Duration(self.interval.0.saturating_mul(2));
+            let is_retained = |at: Time| at.0.is_multiple_of(self.interval.0);
             self.sample_times.retain(|at| is_retained(*at));
-            self.series.iter_mut().flat_map(BTreeMap::values_mut).for_each(|points| points.retain(|point| is_retained(point.0)));
+            self.series
+                .iter_mut()
+                .flat_map(BTreeMap::values_mut)
+                .for_each(|points| points.retain(|point| is_retained(point.0)));
         }
         let view = world.view();
         let at = Time(world.now().0.next_multiple_of(1_000));
@@ -57,7 +60,8 @@ impl MetricsHistory {
     /// Writes all samples as OpenMetrics text. `epoch` is the start of the run as Unix time in microseconds.
     pub fn write(&self, info_labels: &str, epoch: u64, out: &mut impl Write) -> io::Result<()> {
         let info = BTreeMap::from([(info_labels.to_owned(), self.sample_times.iter().map(|at| (*at, 1.0)).collect())]);
-        for (family, series) in FAMILIES.iter().zip(&self.series).chain([(&INFO, &info)]).filter(|(_, series)| !series.is_empty())
+        for (family, series) in
+            FAMILIES.iter().zip(&self.series).chain([(&INFO, &info)]).filter(|(_, series)| !series.is_empty())
         {
             out.write_all(family.help_and_type(&format!("switchyard_{}", family.name)).as_bytes())?;
             let mut lines: Vec<_> =

@@ -27,13 +27,13 @@ const FIRST_ATTEMPT_TAG: u64 = 3;
 
 #[derive(Default)]
 pub struct Traces {
-    /*>>task_tracker*/ lives: Lives,
+    task_tracker: Lives,
     tasks: Vec<Life>,
     requests: BTreeMap<RequestId, Request>,
     /// The request behind each event that starts an attempt, keyed by the event's sequence number.
     attempts: BTreeMap<Seq, RequestId>,
     /// The request that each task was sent for.
-    /*>>request_by_task*/ sent_for: BTreeMap<TaskId, RequestId>,
+    request_by_task: BTreeMap<TaskId, RequestId>,
 }
 
 #[derive(Clone, Copy)]
@@ -59,9 +59,9 @@ struct Span {
 
 impl Sink for Traces {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.lives.follow(&event, candidates);
+        self.task_tracker.follow(&event, candidates);
         if let EventKind::TaskArrived { task, .. } = event.kind {
-            self.sent_for
+            self.request_by_task
                 .extend(event.cause.and_then(|cause| self.attempts.get(&cause)).map(|request| (task, *request)));
         }
         let mut end = |request, failure| {
@@ -79,11 +79,11 @@ impl Sink for Traces {
                 self.attempts.insert(event.seq, request);
             }
             Some(Incident::AttemptFailed { request, task, .. }) => {
-                self.sent_for.extend(task.map(|task| (task, request)))
+                self.request_by_task.extend(task.map(|task| (task, request)))
             }
             Some(Incident::RequestAnswered { request, task, .. }) => {
                 end(request, None);
-                self.sent_for.insert(task, request);
+                self.request_by_task.insert(task, request);
             }
             Some(Incident::RequestFailed { request, reason, .. }) => end(request, Some(reason)),
             _ => {}
@@ -93,14 +93,14 @@ impl Sink for Traces {
 
 impl Traces {
     pub fn learn_names(&mut self, world: &World) {
-        self.tasks.extend(self.lives.take_ended(world));
+        self.tasks.extend(self.task_tracker.take_ended(world));
     }
 
     /// Writes all spans as one JSON line. `epoch` is the start of the run as Unix time in microseconds.
     pub fn write(mut self, run: (&Scenario, &World, Fingerprint), epoch: u64, out: &mut impl Write) -> io::Result<()> {
         let (scenario, world, fingerprint) = run;
         self.learn_names(world);
-        self.tasks.extend(self.lives.take_open());
+        self.tasks.extend(self.task_tracker.take_open());
         let resource = attributes(vec![
             ("service.name", "switchyard".into()),
             ("service.version", env!("CARGO_PKG_VERSION").into()),
@@ -112,7 +112,10 @@ impl Traces {
         write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":{resource}}},"#)?;
         write!(out, r#""scopeSpans":[{{"scope":{{"name":"switchyard"}},"spans":["#)?;
         let requests = self.requests.iter().map(|(id, request)| request.span(*id));
-        let tasks = self.tasks.iter().flat_map(|history| spans(history, self.sent_for.get(&history.task).copied(), world));
+        let tasks = self
+            .tasks
+            .iter()
+            .flat_map(|history| spans(history, self.request_by_task.get(&history.task).copied(), world));
         for (index, span) in requests.chain(tasks).enumerate() {
             // Mix in the epoch, so that the same run exported at another time gets different trace IDs.
             let json = span.json(fingerprint.value() ^ epoch, epoch, world.now());
@@ -149,7 +152,10 @@ fn spans(history: &Life, request: Option<RequestId>, world: &World) -> Vec<Span>
         kind: SERVER,
         from: history.arrival,
         to: history.end,
-        attributes: vec![("switchyard.task", history.name.clone().into()), ("switchyard.outcome", history.outcome.into())],
+        attributes: vec![
+            ("switchyard.task", history.name.clone().into()),
+            ("switchyard.outcome", history.outcome.into()),
+        ],
         error: (history.outcome == "rejected").then(|| history.outcome.to_owned()),
     }];
     for (tag, attempt) in (FIRST_ATTEMPT_TAG..).zip(history.earlier.iter().chain(&history.last)) {

@@ -1,6 +1,6 @@
 //! Tests the outcome and timing of individual client requests, to the millisecond.
 
-use super::{built_in, figures, incidents, parse, trace};
+use super::{built_in, final_metrics, incidents, parse, trace};
 use switchyard::causality::{Origin, chain};
 use switchyard::clock::Time;
 use switchyard::failure::Failure;
@@ -18,7 +18,7 @@ fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
 }
 
 /// Runs `scenario` and describes when and how each request ended, and how much work was wasted.
-/*>>outcomes*/ fn ends(scenario: &Scenario) -> String {
+fn outcomes(scenario: &Scenario) -> String {
     let descriptions = incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
         Incident::RequestAnswered { .. } => Some(format!("{at} ok")),
         Incident::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
@@ -58,7 +58,7 @@ fn request_outcomes_and_times_follow_the_policies() {
         (1, "retry: fixed", "script: [{at: 0, isolate: client/tasks}, {at: 150ms, heal: all}]", "300 ok"),
         (1, "", "script: [{at: 0, set_client: {timeout: 10ms}}]", "10 Timeout, 100ms wasted"),
     ] {
-        assert_eq!(ends(&burst(requests, policies, rest)), expected, "{policies} {rest}");
+        assert_eq!(outcomes(&burst(requests, policies, rest)), expected, "{policies} {rest}");
     }
 }
 
@@ -68,7 +68,7 @@ fn a_hedged_copy_goes_to_another_worker_and_the_loser_is_cancelled() {
         let text = format!(
             "nodes: [{{count: 2}}]\nworkload: [{{key: a, tasks: [{{work: 1s}}]}}]\npolicies: {{retry: hedge, balance: {balance}}}"
         );
-        assert_eq!(ends(&parse(&text)), "1000 ok, 900ms wasted", "{balance}");
+        assert_eq!(outcomes(&parse(&text)), "1000 ok, 900ms wasted", "{balance}");
     }
 }
 
@@ -129,12 +129,13 @@ fn the_lanes_of_every_built_in_scenario_race() {
 fn a_loop_that_never_thinks_does_not_stop_the_clock() {
     let text =
         "until: 1s\nnodes: [{}]\nworkload: [{think: {fixed: 0}, service: {fixed: 1ms}}]\nscript: [{at: 0, crash: w1}]";
-    assert_eq!(figures(&parse(text), ["failures.unreachable"]), [1_000.0]);
+    assert_eq!(final_metrics(&parse(text), ["failures.unreachable"]), [1_000.0]);
 }
 
 #[test]
 fn configuration_errors_report_their_location() {
-    let source = |fields: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]");
+    let source =
+        |fields: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {fields}}}]");
     let alarm = |fields: &str| format!("until: 1s\nalarms: [{{name: a, {fields}}}]");
     for (text, path, message) in [
         (source("calls: tasks"), "workload.0.calls", "form a cycle"),

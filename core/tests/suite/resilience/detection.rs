@@ -1,6 +1,6 @@
 //! Tests of failure detectors in complete simulations.
 
-use super::{built_in, figures, incidents, parse, trace};
+use super::{built_in, final_metrics, incidents, parse, trace};
 use switchyard::detect::Detection;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Scenario;
@@ -52,11 +52,14 @@ fn any_detector_takes_over_from_any_other() {
 #[test]
 fn swim_probes_indirectly_and_suspects_refute() {
     let script = "{at: 1s, cut: {from: w1, to: control}}";
-    assert_eq!(figures(&cluster("fixed_timeout", script), ["detector.false_alarms"]), [1.0]);
+    assert_eq!(final_metrics(&cluster("fixed_timeout", script), ["detector.false_alarms"]), [1.0]);
     assert_eq!(incidents(&cluster("swim", script)), []);
     let direct_only = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
-    let refuted = incidents(&direct_only).iter().filter(|(_, incident)| matches!(incident, Incident::SuspicionRefuted { .. })).count();
+    let refuted = incidents(&direct_only)
+        .iter()
+        .filter(|(_, incident)| matches!(incident, Incident::SuspicionRefuted { .. }))
+        .count();
     // Here a refutation reaches the control plane only through gossip, which may die out first.
     assert!(refuted > 20, "{refuted}");
-    assert!(figures(&direct_only, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
+    assert!(final_metrics(&direct_only, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
 }

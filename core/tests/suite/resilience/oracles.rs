@@ -19,7 +19,9 @@ fn cases() -> Vec<(String, Value)> {
 
 fn is_equal(expected: &Value, actual: &Value, tolerance: f64) -> bool {
     match (expected, actual) {
-        (Value::Array(a), Value::Array(b)) => a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_equal(a, b, tolerance)),
+        (Value::Array(a), Value::Array(b)) => {
+            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_equal(a, b, tolerance))
+        }
         (Value::Object(a), Value::Object(b)) => {
             a.len() == b.len() && a.iter().all(|(key, a)| b.get(key).is_some_and(|b| is_equal(a, b, tolerance)))
         }
@@ -45,7 +47,7 @@ fn every_case_has_its_answer() {
 }
 
 /// Returns the JSON pointer of every value inside `value`, visiting only the first two entries of each array.
-/*>>json_pointers*/ fn places(value: &Value, path: &str) -> Vec<String> {
+fn json_pointers(value: &Value, path: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
         Value::Object(map) => map.iter().map(|(key, value)| (format!("{path}/{key}"), value)).collect(),
         Value::Array(list) => {
@@ -53,14 +55,14 @@ fn every_case_has_its_answer() {
         }
         _ => Vec::new(),
     };
-    inner.into_iter().flat_map(|(path, value)| places(value, &path).into_iter().chain([path])).collect()
+    inner.into_iter().flat_map(|(path, value)| json_pointers(value, &path).into_iter().chain([path])).collect()
 }
 
 #[test]
 fn unusual_value_anywhere_yields_an_answer_or_an_error_with_a_path() {
     for (kind, mut case) in cases() {
         case["then"].take();
-        for pointer in places(&case, "") {
+        for pointer in json_pointers(&case, "") {
             for unusual_value in [json!(0), json!(-1), json!(1e12), json!(1e300), json!("x"), json!([])] {
                 let mut case = case.clone();
                 *case.pointer_mut(&pointer).unwrap() = unusual_value;

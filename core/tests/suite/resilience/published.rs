@@ -2,7 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use super::{built_in, figures, parse, solve};
+use super::{built_in, final_metrics, parse, solve};
 use serde_json::json;
 use switchyard::race;
 use switchyard::scenario::Scenario;
@@ -11,7 +11,10 @@ use switchyard_support::scope::cases;
 #[track_caller]
 fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64) {
     println!("{label}: {actual:.5}, expected {expected:.5}");
-    assert!((actual / expected - 1.0).abs() <= relative_tolerance, "{label}: {actual}, expected {expected} within {relative_tolerance}");
+    assert!(
+        (actual / expected - 1.0).abs() <= relative_tolerance,
+        "{label}: {actual}, expected {expected} within {relative_tolerance}"
+    );
 }
 
 /// Reproduces the metastable failure of Bronson et al. 2021. Each expected row gives the number of seeds out of ten that have recovered 110 s after the stall, and bounds on the mean outage in seconds.
@@ -38,7 +41,10 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
             scenario.with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>()).unwrap();
         let runs: Vec<_> = (1..=10)
             .map(|seed| {
-                figures(&Scenario { seed, ..scenario.clone() }, ["clients.calm", "clients.outage", "clients.goodput"])
+                final_metrics(
+                    &Scenario { seed, ..scenario.clone() },
+                    ["clients.calm", "clients.outage", "clients.goodput"],
+                )
             })
             .collect();
         let [outage, goodput] = [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
@@ -53,7 +59,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
 #[test]
 fn short_stall_or_low_load_recovers_unaided() {
     for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
-        assert!(figures(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0, "{set:?}");
+        assert!(final_metrics(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0, "{set:?}");
     }
 }
 
@@ -68,7 +74,7 @@ fn closed_loops_meet_mean_value_analysis() {
   - {{class: disk, service: {{exponential: {{mean: 100ms}}}}, nodes: [w2]}}",
             100_000.0 / expected
         ));
-        assert_near(&format!("{clients} clients"), figures(&scenario, ["clients.goodput"])[0], expected, 0.01);
+        assert_near(&format!("{clients} clients"), final_metrics(&scenario, ["clients.goodput"])[0], expected, 0.01);
     }
 }
 
@@ -84,7 +90,7 @@ fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
             let workload = format!("[{{arrivals: {{poisson: {{rate: 1}}}}, service: {{{service}}}, limit: 100000}}]");
             let scenario =
                 parse(&format!("nodes: [{{count: 2, cpu: 100}}]\nworkload: {workload}\npolicies: {{retry: {retry}}}"));
-            figures(&scenario, ["clients.latency.p99", "clients.amplification"])
+            final_metrics(&scenario, ["clients.latency.p99", "clients.amplification"])
         };
         let [p99, attempts] = run(&format!("{{hedge: {{delay: {p95}s}}}}"));
         assert_near(service, run("none")[0], unhedged, 0.05);
@@ -100,7 +106,7 @@ fn retry_amplification_across_layers_matches_the_formula() {
   - {arrivals: {poisson: {rate: 10}}, service: {fixed: 1ms}, limit: 30000, calls: db, retry: {fixed: {attempts: 2}}}
   - {class: db, service: {fixed: 1ms}, retry: {fixed: {attempts: 3}}}",
     );
-    let [calls, failed] = figures(&scenario, ["layers.db.attempts", "failures.downstream"]);
+    let [calls, failed] = final_metrics(&scenario, ["layers.db.attempts", "failures.downstream"]);
     assert_near("calls", calls / 30_000.0, 1.968_75, 0.015);
     assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);
 }
@@ -113,7 +119,8 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
             "until: 20.1s\nnodes: [{{count: {}}}]\npolicies: {{detect: {{swim: {{suspicion: 100}}}}}}",
             members - 1
         );
-        let [messages, false_alarms] = figures(&parse(&fault_free), ["detector.messages", "detector.false_alarms"]);
+        let [messages, false_alarms] =
+            final_metrics(&parse(&fault_free), ["detector.messages", "detector.false_alarms"]);
         assert_eq!(messages, 2.0, "{members} members");
         assert_eq!(false_alarms, 0.0, "{members} members");
         let crashed = members.div_ceil(100);
@@ -121,7 +128,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
         let scenario = parse(&format!("{}\nscript: [{}]", fault_free.replace("20.1s", "10s"), script.join(", ")));
         let seeds = 600 / crashed;
         let sum: f64 = (0..seeds)
-            .map(|seed| figures(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])[0])
+            .map(|seed| final_metrics(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])[0])
             .sum();
         let expected = solve("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
             .as_f64()
@@ -143,7 +150,7 @@ policies: {{detect: {{phi_accrual: {{formula: exact_normal, threshold: {threshol
         let heartbeats = f64::from(8 * (seconds - 500));
         assert_near(
             &format!("φ = {threshold}"),
-            figures(&scenario, ["detector.false_alarms"])[0] / heartbeats,
+            final_metrics(&scenario, ["detector.false_alarms"])[0] / heartbeats,
             expected,
             0.2,
         );
@@ -167,7 +174,7 @@ fn measured_downtime_meets_the_formula() {
         let scenario = parse(&format!(
             "until: 80000d\nnodes: [{nodes}]\nredundancy: {{mttf: 60h, repair: 4h, {redundancy}}}\npolicies: {{standby: {standby}}}"
         ));
-        let [measured, formula] = figures(&scenario, ["availability.measured", "availability.formula"]);
+        let [measured, formula] = final_metrics(&scenario, ["availability.measured", "availability.formula"]);
         assert_near(&format!("{redundancy}, {standby}"), 1.0 - measured, 1.0 - formula, 0.1);
     }
 }

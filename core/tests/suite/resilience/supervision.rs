@@ -1,6 +1,6 @@
 //! Tests of self-healing rules, alarms and standby nodes in complete simulations.
 
-use super::{built_in, figures, incidents, parse, trace};
+use super::{built_in, final_metrics, incidents, parse, trace};
 use switchyard::export::alert_rules;
 use switchyard::trace::{EventKind, Incident};
 
@@ -16,7 +16,7 @@ fn each_healing_rule_improves_its_scenario() {
         ("canary", "all.turnaround.p99"),
     ] {
         let [[with_rule], [without_rule]] =
-            [&[][..], &[("policies.heal", "none")]].map(|overrides| figures(&built_in(key, overrides), [metric]));
+            [&[][..], &[("policies.heal", "none")]].map(|overrides| final_metrics(&built_in(key, overrides), [metric]));
         assert!(with_rule < 0.7 * without_rule, "{key}: {with_rule} with the rule, {without_rule} without");
     }
 }
@@ -24,10 +24,10 @@ fn each_healing_rule_improves_its_scenario() {
 #[test]
 fn budgets_keep_healing_from_doing_harm() {
     let storm = built_in("restart-storm", &[("policies.heal", "{restart: {base: 500ms, cap: 500ms, restarts: 1000}}")]);
-    assert!(figures(&storm, ["healing.restarts"])[0] > 24.0);
+    assert!(final_metrics(&storm, ["healing.restarts"])[0] > 24.0);
     let limited = |percent| built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)]);
     let [few, half, all] =
-        ["20", "50", "100"].map(|percent| figures(&limited(percent), ["clients.failed", "failures.ejected"]));
+        ["20", "50", "100"].map(|percent| final_metrics(&limited(percent), ["clients.failed", "failures.ejected"]));
     assert!(4.0 * few[0] < half[0], "{few:?} {half:?} {all:?}");
     assert!(half[1] == 0.0, "{few:?} {half:?} {all:?}");
     assert!(all[1] > 200.0, "{few:?} {half:?} {all:?}");
@@ -46,7 +46,7 @@ fn a_replacement_serves_the_layer_of_the_worker_that_it_replaces() {
         "until: 20s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 2s}], nodes: [w2]}]
 policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1s, crash: w2}]",
     );
-    assert_eq!(figures(&scenario, ["workers.w1.finished", "workers.w3.finished"]), [0.0, 1.0]);
+    assert_eq!(final_metrics(&scenario, ["workers.w1.finished", "workers.w3.finished"]), [0.0, 1.0]);
 }
 
 /// Ten requests per second fail from 20 s to 40 s, each after a retry. At 27 s, 70 of 269 requests have failed, a ratio just above 0.26.
@@ -107,5 +107,5 @@ script: [{at: 40.5s, crash: w1}, {at: 60s, restart: w1}]",
         "clients.failed",
         "workers.w2.finished",
     ];
-    assert_eq!(figures(&scenario, names), [0.9, 10.0, 10.5, 1.1, 10.0, 49.0]);
+    assert_eq!(final_metrics(&scenario, names), [0.9, 10.0, 10.5, 1.1, 10.0, 49.0]);
 }

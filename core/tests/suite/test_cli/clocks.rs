@@ -4,7 +4,7 @@ use super::{FIXTURES, Folder, expect};
 use switchyard_support::scope::{cases, has_program};
 
 /// Asserts that the node in `file` passes in virtual time with each I/O style. A node wrongly considered idle would answer only at its next input, making the run last longer than 11 s.
-/*>>assert_styles_pass*/ fn styles(file: &str, styles: &[&str]) {
+fn assert_styles_pass(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {
         let flags = format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
@@ -16,14 +16,14 @@ use switchyard_support::scope::{cases, has_program};
 #[test]
 fn python_runs_in_virtual_time_however_it_reads_and_waits() {
     if has_program("python3") {
-        styles("styles.py", &["threads", "pool", "mailbox", "polling", "streams"]);
+        assert_styles_pass("styles.py", &["threads", "pool", "mailbox", "polling", "streams"]);
     }
 }
 
 #[test]
 fn javascript_runs_in_virtual_time_however_it_reads_and_waits() {
     if has_program("node") {
-        styles("styles.mjs", &["iterator", "chunks"]);
+        assert_styles_pass("styles.mjs", &["iterator", "chunks"]);
     }
 }
 

@@ -17,7 +17,11 @@ fn table(rows: usize, program: impl Fn(&str) -> String) {
         let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
         let [workload, correct_node, faulty_node, flags, _, expected_reason] = cells[..] else { panic!("{row}") };
         let flags = |limit| format!("-w {workload} {flags} {}", cases(limit, ""));
-        expect(folder.test(&program(correct_node), &flags("--time-limit 1")).arg("--strict"), 0, &["Valid: ", "Virtual time"]);
+        expect(
+            folder.test(&program(correct_node), &flags("--time-limit 1")).arg("--strict"),
+            0,
+            &["Valid: ", "Virtual time"],
+        );
         expect(&mut folder.test(&program(faulty_node), &flags("--time-limit 1.5")), 1, &["Invalid: ", expected_reason]);
         assert!(folder.read("results.edn").ends_with(":valid? false}\n"));
     }

@@ -8,7 +8,7 @@ const LOG: &str = "the end of its log:\n    last words";
 const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
 /// Returns a test command whose node runs the shell `script` on its first request.
-/*>>misbehaving_test*/ fn bad(folder: &Folder, clock: &str, script: &str) -> Command {
+fn misbehaving_test(folder: &Folder, clock: &str, script: &str) -> Command {
     let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), &format!("-w echo --node-count 1 --clock {clock}"));
     command.arg(script);
     command
@@ -45,7 +45,7 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
         ("tr '\\0' x </dev/zero", "n0 printed more than 4 MB without ending the line", "the line: xxx"),
     ] {
         for clock in ["virtual", "real"] {
-            expect(&mut bad(&folder, clock, script), 255, &[message, line, LOG]);
+            expect(&mut misbehaving_test(&folder, clock, script), 255, &[message, line, LOG]);
             assert_eq!(folder.read("node-logs/n0.log"), "last words\n");
         }
     }
@@ -54,8 +54,12 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
 #[test]
 fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
     let folder = Folder::new();
-    expect(&mut bad(&folder, "virtual", &format!("yes '{MESSAGE}'")), 255, &["n0 floods the network", MESSAGE, LOG]);
-    expect(&mut bad(&folder, "virtual", "yes | head -c 40000000 >&2; exit"), 255, &["n0 floods its log"]);
+    expect(
+        &mut misbehaving_test(&folder, "virtual", &format!("yes '{MESSAGE}'")),
+        255,
+        &["n0 floods the network", MESSAGE, LOG],
+    );
+    expect(&mut misbehaving_test(&folder, "virtual", "yes | head -c 40000000 >&2; exit"), 255, &["n0 floods its log"]);
     assert!(folder.read("node-logs/n0.log").len() < 33_000_000);
     fs::remove_dir_all(folder.0).unwrap();
 }
@@ -66,9 +70,13 @@ fn hanging_node_times_out() {
     let expected = ["because n0 did not become idle within", "error: n0 did not answer init within"];
     expect(&mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"), 255, &expected);
     let trickle = format!("while echo '{MESSAGE}'; do sleep 0.1; done");
-    expect(bad(&folder, "virtual", &trickle).arg("--hang-timeout=0.5"), 255, &["n0 did not become idle within"]);
+    expect(
+        misbehaving_test(&folder, "virtual", &trickle).arg("--hang-timeout=0.5"),
+        255,
+        &["n0 did not become idle within"],
+    );
     let silent = r#"while echo '{"idle":null}'; do read -r _; done"#;
-    expect(&mut bad(&folder, "virtual", silent), 1, &["n0 has hung or fallen silent", "Please echo", LOG]);
+    expect(&mut misbehaving_test(&folder, "virtual", silent), 1, &["n0 has hung or fallen silent", "Please echo", LOG]);
 }
 
 /// The node sends the signal itself, once it has a child and a daemon.
@@ -83,7 +91,7 @@ fn no_process_outlives_a_crash_or_ctrl_c() {
     for (ending, signal) in
         [("echo bad", None), ("kill -INT $PPID", Some(libc::SIGINT)), ("kill $PPID", Some(libc::SIGTERM))]
     {
-        let mut command = bad(&folder, "real", &format!("{spawn_descendants}; {ending}; wait"));
+        let mut command = misbehaving_test(&folder, "real", &format!("{spawn_descendants}; {ending}; wait"));
         #[allow(unsafe_code)] // a shell's background job inherits Ctrl-C as ignored
         // SAFETY: `signal` may be called between `fork` and `exec`.
         unsafe {

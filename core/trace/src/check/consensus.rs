@@ -62,7 +62,12 @@ impl LogChecker {
     }
 
     #[inline(never)]
-    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, snapshot: ReplicaSnapshot) -> Result<(), Violation> {
+    fn check_change(
+        &mut self,
+        id: ReplicaId,
+        replica: &impl Protocol,
+        snapshot: ReplicaSnapshot,
+    ) -> Result<(), Violation> {
         let position = usize::from(id.0);
         let status = snapshot.status;
         if self.replicas.len() <= position {
@@ -81,7 +86,7 @@ impl LogChecker {
         }
         if is_leader && !was_leader {
             let has_led = self.leaders.last() == Some(&(status.term, id));
-            self.elect(id, status.term).map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
+            self.record_leader(id, status.term).map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
             let leaders = self.replicas.iter().filter(|snapshot| snapshot.status.role == Role::Leader);
             if replica.lease().is_some() && leaders.count() > 1 {
                 return Err(violation(Invariant::OneLease, Index::ZERO));
@@ -93,12 +98,14 @@ impl LogChecker {
         }
         if replica.has_log_matching() {
             let from = if has_grown { last } else { status.base };
-            self.remember(replica, from, status.last).map_err(|index| violation(Invariant::LogMatching, index))?;
+            self.check_log_matching(replica, from, status.last)
+                .map_err(|index| violation(Invariant::LogMatching, index))?;
         }
         if let Some(invariant) = replica.broken() {
             return Err(violation(invariant, Index::ZERO));
         }
-        self.commit(replica, old_status.commit, &status).map_err(|index| violation(Invariant::StateMachineSafety, index))
+        self.check_commits(replica, old_status.commit, &status)
+            .map_err(|index| violation(Invariant::StateMachineSafety, index))
     }
 
     /// Resets the recorded state of replica `id`, which crashed and lost its memory.
@@ -114,7 +121,7 @@ impl LogChecker {
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
     }
 
-    /*>>record_leader*/ fn elect(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
+    fn record_leader(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
         let position = self.leaders.partition_point(|(leader_term, _)| *leader_term < term);
         match self.leaders.get(position) {
             Some((leader_term, leader)) if *leader_term == term => return if *leader == id { Ok(()) } else { Err(()) },
@@ -135,7 +142,7 @@ impl LogChecker {
     }
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a mismatch as the error.
-    /*>>check_log_matching*/ fn remember(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
+    fn check_log_matching(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
         let mut previous = replica.term_at(index);
         while index < last {
@@ -163,7 +170,9 @@ impl LogChecker {
     /// Compares an entry with the recorded one of the same index and term, or records it. As long as no index has two terms, the recorded entry is `offset_from_end` positions before the last.
     #[inline]
     fn compare(&mut self, index: Index, entry_digest: EntryDigest, offset_from_end: usize) -> Result<(), Index> {
-        if self.entries.len().checked_sub(offset_from_end + 1).and_then(|position| self.entries.get(position)) == Some(&(index, entry_digest)) {
+        if self.entries.len().checked_sub(offset_from_end + 1).and_then(|position| self.entries.get(position))
+            == Some(&(index, entry_digest))
+        {
             Ok(())
         } else {
             self.search_and_compare(index, entry_digest)
@@ -181,7 +190,7 @@ impl LogChecker {
     }
 
     /// Records the entries that `replica` committed after index `before`, and compares those that others committed too.
-    /*>>check_commits*/ fn commit(&mut self, replica: &impl Protocol, before: Index, status: &Status) -> Result<(), Index> {
+    fn check_commits(&mut self, replica: &impl Protocol, before: Index, status: &Status) -> Result<(), Index> {
         let mut index = self.committed_first.max(status.base.next()).max(before.next());
         while index <= status.commit {
             let Some(entry) = replica.entry(index) else { break };
@@ -240,7 +249,8 @@ mod tests {
         };
         storage.log.append(Index::ZERO, log.iter().map(entry).collect());
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
-        let boot = Boot { id: ReplicaId(id), params: Params::paper(), membership: Membership::of(voters), storage };
+        let boot =
+            Boot { id: ReplicaId(id), params: Params::paper(), membership: Membership::from_voters(voters), storage };
         let role = if is_leader {
             SettingRole::Leader { matched: Vec::new(), next: Vec::new() }
         } else {
@@ -250,7 +260,7 @@ mod tests {
     }
 
     /// Checks the replica states in order, and returns the invariant that the last one violates. The others must pass.
-    /*>>last_violation*/ fn found(states: &[(u8, Replica)]) -> Option<Invariant> {
+    fn last_violation(states: &[(u8, Replica)]) -> Option<Invariant> {
         let mut checker = LogChecker::default();
         let (last, others) = states.split_last().expect("there are looks");
         for (id, replica) in others {
@@ -269,39 +279,39 @@ mod tests {
             (1, replica(1, 2, false, &log, 3)),
             (2, replica(2, 2, true, &log, 3)),
         ];
-        assert_eq!(found(&states), None);
+        assert_eq!(last_violation(&states), None);
     }
 
     #[test]
     fn two_leaders_in_one_term_are_found() {
         let states = [(0, replica(0, 2, true, &[], 0)), (1, replica(1, 2, true, &[], 0))];
-        assert_eq!(found(&states), Some(Invariant::ElectionSafety));
+        assert_eq!(last_violation(&states), Some(Invariant::ElectionSafety));
     }
 
     #[test]
     fn a_leader_that_cuts_its_log_is_found() {
         let states = [(0, replica(0, 2, true, &[(1, 1), (2, 2)], 0)), (0, replica(0, 2, true, &[(1, 1)], 0))];
-        assert_eq!(found(&states), Some(Invariant::LeaderAppendOnly));
+        assert_eq!(last_violation(&states), Some(Invariant::LeaderAppendOnly));
     }
 
     #[test]
     fn logs_that_differ_at_the_same_term_and_before_it_are_found() {
         let same_index = [(0, replica(0, 1, false, &[(1, 1)], 0)), (1, replica(1, 1, false, &[(1, 2)], 0))];
-        assert_eq!(found(&same_index), Some(Invariant::LogMatching));
+        assert_eq!(last_violation(&same_index), Some(Invariant::LogMatching));
         let before = [(0, replica(0, 3, false, &[(1, 1), (3, 3)], 0)), (1, replica(1, 3, false, &[(2, 1), (3, 3)], 0))];
-        assert_eq!(found(&before), Some(Invariant::LogMatching));
+        assert_eq!(last_violation(&before), Some(Invariant::LogMatching));
     }
 
     #[test]
     fn a_leader_without_what_is_committed_is_found() {
         let states = [(0, replica(0, 1, true, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, true, &[(1, 1)], 1))];
-        assert_eq!(found(&states), Some(Invariant::LeaderCompleteness));
+        assert_eq!(last_violation(&states), Some(Invariant::LeaderCompleteness));
     }
 
     #[test]
     fn different_commits_at_one_index_are_found() {
         let states = [(0, replica(0, 2, false, &[(1, 1), (1, 2)], 2)), (1, replica(1, 2, false, &[(1, 1), (2, 3)], 2))];
-        assert_eq!(found(&states), Some(Invariant::StateMachineSafety));
+        assert_eq!(last_violation(&states), Some(Invariant::StateMachineSafety));
     }
 
     #[test]

@@ -62,7 +62,8 @@ fn rename_group(name: &str, from: usize, to: usize) -> String {
 fn rename_ending(name: &str, from: usize, to: usize) -> String {
     let renamed = ENDINGS.iter().find_map(|(group, pair)| {
         let prefix = name.strip_suffix(pair[from])?;
-        (prefix.starts_with(group) && (prefix.is_empty() || prefix.ends_with('.'))).then(|| prefix.to_owned() + pair[to])
+        (prefix.starts_with(group) && (prefix.is_empty() || prefix.ends_with('.')))
+            .then(|| prefix.to_owned() + pair[to])
     });
     renamed.unwrap_or_else(|| name.to_owned())
 }

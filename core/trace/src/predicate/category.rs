@@ -53,8 +53,13 @@ impl EventCategory {
     }
 
     /// Returns whether `event` belongs to this category.
-    /*>>matches*/ pub fn is(self, event: &Event) -> bool {
-        EventCategories::of(event).has(self)
+    pub fn matches(self, event: &Event) -> bool {
+        EventCategories::from_event(event).has(self)
+    }
+
+    /// The older name of [`Self::matches`].
+    pub fn is(self, event: &Event) -> bool {
+        self.matches(event)
     }
 
     fn bit(self) -> u8 {
@@ -74,7 +79,7 @@ impl From<EventCategory> for EventCategories {
 
 impl EventCategories {
     /// Returns the categories of `event`. A late completion has two.
-    /*>>from_event*/ pub fn of(event: &Event) -> Self {
+    pub fn from_event(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.kind.milestone() {
                 Some(Milestone::Became(Role::Candidate, _)) => &[EventCategory::Election],
@@ -90,6 +95,11 @@ impl EventCategories {
             _ => &[],
         };
         Self(kinds.iter().fold(0, |bits, kind| bits | kind.bit()))
+    }
+
+    /// The older name of [`Self::from_event`].
+    pub fn of(event: &Event) -> Self {
+        Self::from_event(event)
     }
 
     /// Returns the union of `self` and `other`.

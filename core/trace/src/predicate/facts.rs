@@ -53,7 +53,7 @@ pub enum NodeState {
 
 impl NodeState {
     /// The keywords for each state. The first for a state is the preferred one.
-    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 18] = [
+    pub(super) const KEYWORDS: [(&'static str, Self); 18] = [
         ("up", Self::Up),
         ("down", Self::Down),
         ("crashed", Self::Down),
@@ -95,7 +95,7 @@ pub enum TaskState {
 
 impl TaskState {
     /// The keywords for each state.
-    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 8] = [
+    pub(super) const KEYWORDS: [(&'static str, Self); 8] = [
         ("arrived", Self::Arrived),
         ("waiting", Self::Waiting),
         ("running", Self::Running),
@@ -131,7 +131,7 @@ pub enum Gauge {
 
 impl Gauge {
     /// The keyword for each gauge.
-    /*>>KEYWORDS*/ pub(super) const WORDS: [(&'static str, Self); 8] = [
+    pub(super) const KEYWORDS: [(&'static str, Self); 8] = [
         ("queue", Self::Queue),
         ("running", Self::Running),
         ("finished", Self::Finished),

@@ -39,14 +39,18 @@ impl Names<'_> {
 
     pub(super) fn check(&self, condition: &Condition) -> Result<(), ParseError> {
         match condition {
-            Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().try_for_each(|condition| self.check(condition)),
+            Condition::All(conditions) | Condition::Any(conditions) => {
+                conditions.iter().try_for_each(|condition| self.check(condition))
+            }
             Condition::Not(condition) => self.check(condition),
             Condition::Compare(left, _, right) => {
                 self.check_quantity(left)?;
                 self.check_quantity(right)
             }
-            Condition::Node(name, _) => self.node(name, &[self.workers.as_slice(), &self.control].concat(), "node"),
-            Condition::Task(name, _) => self.task(name),
+            Condition::Node(name, _) => {
+                self.check_node(name, &[self.workers.as_slice(), &self.control].concat(), "node")
+            }
+            Condition::Task(name, _) => self.check_task(name),
             Condition::On(_) => Ok(()),
         }
     }
@@ -54,10 +58,10 @@ impl Names<'_> {
     pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), ParseError> {
         match quantity {
             Quantity::Gauge(gauge, name) => match gauge.node_group() {
-                NodeGroup::Workers => self.node(name, &self.workers, "worker"),
-                NodeGroup::Control => self.node(name, &self.control, "control node"),
+                NodeGroup::Workers => self.check_node(name, &self.workers, "worker"),
+                NodeGroup::Control => self.check_node(name, &self.control, "control node"),
             },
-            Quantity::Figure(name) => match &self.figures {
+            Quantity::Metric(name) => match &self.figures {
                 Some(validate) => validate(&name.text).map_err(|message| error_at(name, message)),
                 None => Ok(()),
             },
@@ -65,7 +69,7 @@ impl Names<'_> {
         }
     }
 
-    /*>>check_node*/ fn node(&self, name: &Name, valid_names: &[String], node_kind: &str) -> Result<(), ParseError> {
+    fn check_node(&self, name: &Name, valid_names: &[String], node_kind: &str) -> Result<(), ParseError> {
         if valid_names.contains(&name.text) {
             return Ok(());
         }
@@ -78,7 +82,7 @@ impl Names<'_> {
         Err(error_at(name, format!("there is no {node_kind} {:?}: {alternatives}", short(&name.text))))
     }
 
-    /*>>check_task*/ fn task(&self, name: &Name) -> Result<(), ParseError> {
+    fn check_task(&self, name: &Name) -> Result<(), ParseError> {
         let numbered = name.text.strip_prefix('T').is_some_and(|number| number.parse::<u32>().is_ok_and(|n| n > 0));
         if numbered || self.tasks.contains(&name.text) {
             return Ok(());

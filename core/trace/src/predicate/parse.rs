@@ -63,7 +63,7 @@ impl Parser {
             conditions.push(self.conjunction()?);
         }
         self.depth -= 1;
-        Ok(single(conditions, Condition::Any))
+        Ok(combine(conditions, Condition::Any))
     }
 
     fn conjunction(&mut self) -> ParseResult<Condition> {
@@ -71,7 +71,7 @@ impl Parser {
         while self.take("and") {
             conditions.push(self.operand()?);
         }
-        Ok(single(conditions, Condition::All))
+        Ok(combine(conditions, Condition::All))
     }
 
     fn operand(&mut self) -> ParseResult<Condition> {
@@ -86,13 +86,13 @@ impl Parser {
         } else if self.take("task") {
             let name = self.name("the name of a task")?;
             self.take("is");
-            Condition::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
+            Condition::Task(name, self.expect_keyword("a state of a task", &TaskState::KEYWORDS)?)
         } else if self.take("on") {
             Condition::On(self.event_category()?)
-        } else if let Some(condition) = self.amount()? {
+        } else if let Some(condition) = self.count_condition()? {
             condition
         } else {
-            self.sentence()?
+            self.state_or_comparison()?
         };
         Ok(if negated { Condition::Not(Box::new(condition)) } else { condition })
     }
@@ -110,15 +110,15 @@ impl Parser {
     }
 
     /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not begin with one.
-    /*>>count_condition*/ fn amount(&mut self) -> ParseResult<Option<Condition>> {
+    fn count_condition(&mut self) -> ParseResult<Option<Condition>> {
         let start = self.next;
-        let operator = if self.phrase(["at", "least"]) {
+        let operator = if self.take_phrase(["at", "least"]) {
             Some(Comparison::AtLeast)
-        } else if self.phrase(["at", "most"]) {
+        } else if self.take_phrase(["at", "most"]) {
             Some(Comparison::AtMost)
-        } else if self.phrase(["more", "than"]) {
-            Some(Comparison::More)
-        } else if self.phrase(["fewer", "than"]) || self.phrase(["less", "than"]) {
+        } else if self.take_phrase(["more", "than"]) {
+            Some(Comparison::Greater)
+        } else if self.take_phrase(["fewer", "than"]) || self.take_phrase(["less", "than"]) {
             Some(Comparison::Less)
         } else if self.take("exactly") {
             Some(Comparison::Equal)
@@ -131,7 +131,7 @@ impl Parser {
             // A bare number means "at least".
             self.number().map(|number| (operator.unwrap_or(Comparison::AtLeast), number))
         };
-        let (Some((operator, number)), Some(kind)) = (count, self.kind()) else {
+        let (Some((operator, number)), Some(kind)) = (count, self.node_count()) else {
             if operator.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
                 return Err(self.unexpected("a count, such as 2 leaders or 3 workers down"));
             }
@@ -141,7 +141,7 @@ impl Parser {
         Ok(Some(Condition::Compare(kind, operator, Quantity::Number(number))))
     }
 
-    /*>>state_or_comparison*/ fn sentence(&mut self) -> ParseResult<Condition> {
+    fn state_or_comparison(&mut self) -> ParseResult<Condition> {
         // A name followed by a state tests that node's state.
         let start = self.next;
         let is_worker_count =
@@ -149,7 +149,7 @@ impl Parser {
         if !is_worker_count && let Some(name) = self.any_name() {
             let has_is = self.take("is");
             let is_not = has_is && self.take("not");
-            if let Some(state) = self.word_of(&NodeState::WORDS) {
+            if let Some(state) = self.take_keyword(&NodeState::KEYWORDS) {
                 let condition = Condition::Node(name, state);
                 return Ok(if is_not { Condition::Not(Box::new(condition)) } else { condition });
             }
@@ -164,16 +164,16 @@ impl Parser {
         let has_is = self.take("is");
         let operator = if self.take("<")
             || self.take("below")
-            || self.phrase(["less", "than"])
-            || self.phrase(["fewer", "than"])
+            || self.take_phrase(["less", "than"])
+            || self.take_phrase(["fewer", "than"])
         {
             Comparison::Less
-        } else if self.take("<=") || self.phrase(["at", "most"]) {
+        } else if self.take("<=") || self.take_phrase(["at", "most"]) {
             Comparison::AtMost
-        } else if self.take(">=") || self.phrase(["at", "least"]) {
+        } else if self.take(">=") || self.take_phrase(["at", "least"]) {
             Comparison::AtLeast
-        } else if self.take(">") || self.take("above") || self.phrase(["more", "than"]) {
-            Comparison::More
+        } else if self.take(">") || self.take("above") || self.take_phrase(["more", "than"]) {
+            Comparison::Greater
         } else if self.take("!=") || has_is && self.take("not") {
             Comparison::Unequal
         } else if self.take("=") || has_is {
@@ -189,13 +189,13 @@ impl Parser {
             return Ok(Quantity::Number(number));
         }
         let start = self.next;
-        if let Some(gauge) = self.word_of(&Gauge::WORDS) {
+        if let Some(gauge) = self.take_keyword(&Gauge::KEYWORDS) {
             if self.take("of") || self.take("on") {
                 return Ok(Quantity::Gauge(gauge, self.name("the name of a node")?));
             }
             self.next = start;
         }
-        if let Some(kind) = self.kind() {
+        if let Some(kind) = self.node_count() {
             return Ok(kind);
         }
         if self.take("time") {
@@ -206,11 +206,11 @@ impl Parser {
             Ok(Quantity::Queue)
         } else {
             let Name { text, at } = self.name("a number or a metric")?;
-            Ok(Quantity::Figure(Name { text: released_name(&text), at }))
+            Ok(Quantity::Metric(Name { text: released_name(&text), at }))
         }
     }
 
-    /*>>node_count*/ fn kind(&mut self) -> Option<Quantity> {
+    fn node_count(&mut self) -> Option<Quantity> {
         let state = if self.take("leaders") || self.take("leader") {
             NodeState::Leader
         } else if self.take("candidates") || self.take("candidate") {
@@ -218,9 +218,9 @@ impl Parser {
         } else if self.take("followers") || self.take("follower") {
             NodeState::Follower
         } else if self.take("workers") || self.take("worker") {
-            return Some(Quantity::Count(NodeGroup::Workers, self.word_of(&NodeState::WORDS)));
-        } else if self.phrase(["control", "nodes"]) || self.phrase(["control", "node"]) {
-            return Some(Quantity::Count(NodeGroup::Control, self.word_of(&NodeState::WORDS)));
+            return Some(Quantity::Count(NodeGroup::Workers, self.take_keyword(&NodeState::KEYWORDS)));
+        } else if self.take_phrase(["control", "nodes"]) || self.take_phrase(["control", "node"]) {
+            return Some(Quantity::Count(NodeGroup::Control, self.take_keyword(&NodeState::KEYWORDS)));
         } else {
             return None;
         };
@@ -234,19 +234,19 @@ impl Parser {
             _ => return None,
         };
         self.next += 1;
-        Some(number * self.word_of(&UNITS).unwrap_or(1.0))
+        Some(number * self.take_keyword(&UNITS).unwrap_or(1.0))
     }
 
     /// Consumes the next token if it is one of `keywords`, and returns the associated value.
-    /*>>take_keyword*/ fn word_of<T: Copy>(&mut self, keywords: &[(&str, T)]) -> Option<T> {
+    fn take_keyword<T: Copy>(&mut self, keywords: &[(&str, T)]) -> Option<T> {
         let TokenKind::Word(word) = &self.tokens.get(self.next)?.kind else { return None };
         let (_, meaning) = keywords.iter().find(|(keyword, _)| keyword == word)?;
         self.next += 1;
         Some(*meaning)
     }
 
-    /*>>expect_keyword*/ fn choice<T: Copy>(&mut self, expected: &str, keywords: &[(&str, T)]) -> ParseResult<T> {
-        self.word_of(keywords).ok_or_else(|| {
+    fn expect_keyword<T: Copy>(&mut self, expected: &str, keywords: &[(&str, T)]) -> ParseResult<T> {
+        self.take_keyword(keywords).ok_or_else(|| {
             let alternatives: Vec<_> = keywords.iter().map(|(word, _)| *word).collect();
             let suggestion = match self.tokens.get(self.next).map(|token| &token.kind) {
                 Some(TokenKind::Word(word)) => hint(word, &alternatives),
@@ -274,7 +274,7 @@ impl Parser {
         taken
     }
 
-    /*>>take_phrase*/ fn phrase(&mut self, words: [&str; 2]) -> bool {
+    fn take_phrase(&mut self, words: [&str; 2]) -> bool {
         let start = self.next;
         let taken = words.iter().all(|word| self.take(word));
         if !taken {
@@ -291,7 +291,7 @@ impl Parser {
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
             TokenKind::Number(value) => format!("the number {value} was found"),
-            TokenKind::Sign(symbol) => format!("{symbol:?} was found"),
+            TokenKind::Symbol(symbol) => format!("{symbol:?} was found"),
         });
         let found = found.unwrap_or_else(|| "the text ends".to_owned());
         self.error(format!("{found} where {expected} was expected"))
@@ -309,12 +309,12 @@ impl Token {
     fn is(&self, word: &str) -> bool {
         match &self.kind {
             TokenKind::Word(text) => text == word,
-            TokenKind::Sign(text) => *text == word,
+            TokenKind::Symbol(text) => *text == word,
             _ => false,
         }
     }
 }
 
-/*>>combine*/ fn single(mut conditions: Vec<Condition>, connective: fn(Vec<Condition>) -> Condition) -> Condition {
+fn combine(mut conditions: Vec<Condition>, connective: fn(Vec<Condition>) -> Condition) -> Condition {
     if conditions.len() == 1 { conditions.remove(0) } else { connective(conditions) }
 }

@@ -17,11 +17,11 @@ pub(super) enum TokenKind {
     /// A quoted name.
     Name(String),
     Number(f64),
-    /*>>Symbol*/ Sign(&'static str),
+    Symbol(&'static str),
 }
 
 /// Each symbol's spelling and canonical form. Longer spellings come before their prefixes.
-/*>>SYMBOLS*/ const SIGNS: [(&str, &str); 14] = [
+const SYMBOLS: [(&str, &str); 14] = [
     ("<=", "<="),
     (">=", ">="),
     ("==", "="),
@@ -67,9 +67,9 @@ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
         };
         return Ok((TokenKind::Name(rest[1..=end].iter().collect()), end + 2));
     }
-    for (spelling, canonical) in SIGNS {
+    for (spelling, canonical) in SYMBOLS {
         if spelling.chars().eq(rest.iter().copied().take(spelling.chars().count())) {
-            return Ok((TokenKind::Sign(canonical), spelling.chars().count()));
+            return Ok((TokenKind::Symbol(canonical), spelling.chars().count()));
         }
     }
     let is_word_char = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);

@@ -38,8 +38,13 @@ pub enum StopReason {
 
 impl StopReason {
     /// Returns whether the container is rescheduled after it stops.
-    /*>>is_rescheduled*/ pub fn comes_back(self) -> bool {
+    pub fn is_rescheduled(self) -> bool {
         matches!(self, Self::Evicted | Self::Preempted)
+    }
+
+    /// The older name of [`Self::is_rescheduled`].
+    pub fn comes_back(self) -> bool {
+        self.is_rescheduled()
     }
 }
 

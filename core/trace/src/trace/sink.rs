@@ -3,7 +3,7 @@
 use super::{Candidate, Event, Fingerprint};
 
 /// Whether hot paths are inlined. They are not in the web pages, where code size matters more than speed.
-/*>>INLINE_HOT_PATHS*/ const INLINES: bool = cfg!(inline_hot_paths);
+const INLINE_HOT_PATHS: bool = cfg!(inline_hot_paths);
 
 /// A consumer of simulation events.
 pub trait Sink {
@@ -74,7 +74,11 @@ impl<'a> AnySink<'a> {
     }
 
     pub(super) fn hashing(fingerprint: &'a mut Fingerprint) -> Self {
-        if INLINES { Self { on: true, target: Target::Fingerprint(fingerprint) } } else { Self::new(fingerprint) }
+        if INLINE_HOT_PATHS {
+            Self { on: true, target: Target::Fingerprint(fingerprint) }
+        } else {
+            Self::new(fingerprint)
+        }
     }
 
     #[inline]
@@ -90,7 +94,7 @@ impl<'a> AnySink<'a> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn fingerprint(&mut self) -> Option<&mut Fingerprint> {
         match &mut self.target {
-            Target::Fingerprint(fingerprint) if INLINES => Some(fingerprint),
+            Target::Fingerprint(fingerprint) if INLINE_HOT_PATHS => Some(fingerprint),
             _ => None,
         }
     }

@@ -253,14 +253,16 @@ pub const METRICS: &[Metric] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES, Scenario};
+    use switchyard_scenario::{
+        BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS, RUN_METRICS, Scenario,
+    };
     use switchyard_trace::predicate::plain_name;
 
     #[test]
     fn every_listed_key_has_a_label_and_is_accepted_under_its_plain_name() {
-        let groups = RESILIENCE_FIGURES.iter().chain(&ELASTIC_FIGURES).chain(&BATCH_FIGURES).chain(&DISK_FIGURES);
+        let groups = RESILIENCE_METRICS.iter().chain(&ELASTIC_METRICS).chain(&BATCH_METRICS).chain(&DISK_METRICS);
         let grouped = groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}.{name}")));
-        for key in FIGURES.iter().map(|key| (*key).to_owned()).chain(grouped) {
+        for key in RUN_METRICS.iter().map(|key| (*key).to_owned()).chain(grouped) {
             assert!(describe(&key).is_some(), "{key}");
             let text = format!("version: 1\nnodes: [{{}}]\nexpect: {{{}: 1}}", plain_name(&key));
             assert!(Scenario::parse(&text).is_ok(), "{text}");

@@ -32,13 +32,13 @@ pub struct ContainerRecord {
     /// Whether the container is still bound to a node that is believed to be down.
     pub lost: bool,
     /// The lowest serial number that the next report may have.
-    /*>>next_serial*/ serial: u32,
+    next_serial: u32,
 }
 
 impl ContainerRecord {
     /// Returns whether the container is still wanted, that is, not being stopped permanently.
     pub fn is_wanted(&self) -> bool {
-        self.stop.is_none_or(StopReason::comes_back)
+        self.stop.is_none_or(StopReason::is_rescheduled)
     }
 
     /// Returns whether the container is ready, and is neither being stopped nor on a lost node.
@@ -103,7 +103,7 @@ impl Containers {
         let container = self.next();
         self.create(container, service, replica, 0);
         if let Some(node) = node {
-            self.place(container, node);
+            self.bind_to_node(container, node);
             let ready = ContainerReport { status: ContainerStatus::Ready, restarts: 0, serial: 0 };
             self.report(container, node, 1, ready);
         }
@@ -127,7 +127,7 @@ impl Containers {
         for record in self.records.values_mut().filter(|record| stays_bound(record)) {
             record.status = ContainerStatus::Placed;
             record.attempt += 1;
-            record.serial = 0;
+            record.next_serial = 0;
             record.started = false;
             record.lost = false;
         }
@@ -161,15 +161,15 @@ impl Containers {
     /// Returns the simulated size of these records in a snapshot, in bytes.
     pub fn bytes(&self) -> u64 {
         const CONTAINER_BYTES: usize = 32;
-const SERVICE_BYTES: usize = 12;
-(self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
+        const SERVICE_BYTES: usize = 12;
+        (self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
     }
 
     /// Classifies a report from `node` as new, already recorded or stale.
-    /*>>classify_report*/ pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
+    pub fn classify_report(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
         match self.records.get(&container) {
             Some(record) if record.attempt == attempt && record.node == Some(node) => {
-                if serial >= record.serial {
+                if serial >= record.next_serial {
                     ReportOrder::News
                 } else {
                     ReportOrder::Known
@@ -177,6 +177,11 @@ const SERVICE_BYTES: usize = 12;
             }
             _ => ReportOrder::Stale,
         }
+    }
+
+    /// The older name of [`Self::classify_report`].
+    pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
+        self.classify_report(container, node, attempt, serial)
     }
 
     fn create(&mut self, container: ContainerId, service: ServiceId, replica: u16, version: u16) -> Outcome {
@@ -198,25 +203,25 @@ const SERVICE_BYTES: usize = 12;
             started: false,
             stop: None,
             lost: false,
-            serial: 0,
+            next_serial: 0,
         };
         self.records.insert(container, new);
         Outcome::Applied { attempt: 0 }
     }
 
-    /*>>bind_to_node*/ fn place(&mut self, container: ContainerId, node: NodeId) -> Outcome {
+    fn bind_to_node(&mut self, container: ContainerId, node: NodeId) -> Outcome {
         let is_pending = |record: &&mut ContainerRecord| record.status == ContainerStatus::Pending;
         let Some(record) = self.records.get_mut(&container).filter(is_pending) else { return Outcome::Ignored };
         record.status = ContainerStatus::Placed;
         record.node = Some(node);
         record.attempt += 1;
-        record.serial = 0;
+        record.next_serial = 0;
         record.started = false;
         Outcome::Applied { attempt: record.attempt }
     }
 
     fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, report: ContainerReport) -> Outcome {
-        match self.standing(container, node, attempt, report.serial) {
+        match self.classify_report(container, node, attempt, report.serial) {
             ReportOrder::Known => return Outcome::Ignored,
             ReportOrder::Stale => {
                 return Outcome::Fenced { current: self.get(container).map_or(0, |record| record.attempt) };
@@ -224,11 +229,11 @@ const SERVICE_BYTES: usize = 12;
             ReportOrder::News => {}
         }
         let Some(record) = self.records.get_mut(&container) else { return Outcome::Ignored };
-        record.serial = report.serial + 1;
+        record.next_serial = report.serial + 1;
         record.restarts = report.restarts;
         let ended = report.status == ContainerStatus::Pending || report.status.is_over();
         match record.stop {
-            Some(_) if ended => self.leave(container),
+            Some(_) if ended => self.finish_stop(container),
             Some(_) => {}
             None => {
                 record.status = report.status;
@@ -243,7 +248,7 @@ const SERVICE_BYTES: usize = 12;
     }
 
     /// Completes the stop of a container: makes it pending again if it is still wanted, and otherwise deletes it.
-    /*>>finish_stop*/ fn leave(&mut self, container: ContainerId) {
+    fn finish_stop(&mut self, container: ContainerId) {
         let Some(record) = self.records.get_mut(&container) else { return };
         if record.is_wanted() {
             record.status = ContainerStatus::Pending;
@@ -260,7 +265,7 @@ const SERVICE_BYTES: usize = 12;
         let is_current = |record: &&mut ContainerRecord| record.attempt == attempt && record.holds() == Some(node);
         let Some(record) = self.records.get_mut(&container).filter(is_current) else { return Outcome::Ignored };
         record.stop = record.stop.or(Some(StopReason::Evicted));
-        self.leave(container);
+        self.finish_stop(container);
         Outcome::Applied { attempt }
     }
 
@@ -268,19 +273,19 @@ const SERVICE_BYTES: usize = 12;
         let Some(record) = self.records.get_mut(&container).filter(|record| record.is_wanted()) else {
             return Outcome::Ignored;
         };
-        if reason.comes_back() && record.stop.is_some() {
+        if reason.is_rescheduled() && record.stop.is_some() {
             return Outcome::Ignored;
         }
         let attempt = record.attempt;
         record.stop = Some(reason);
         match record.holds() {
             Some(_) => record.status = ContainerStatus::Stopping,
-            None => self.leave(container),
+            None => self.finish_stop(container),
         }
         Outcome::Applied { attempt }
     }
 
-    /*>>update_service*/ fn service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
+    fn update_service(&mut self, service: ServiceId, change: impl FnOnce(&mut ServiceRecord) -> bool) -> Outcome {
         if self.services.get_mut(service.index()).is_some_and(change) {
             Outcome::Applied { attempt: 0 }
         } else {
@@ -289,7 +294,7 @@ const SERVICE_BYTES: usize = 12;
     }
 
     /// Starts or stops all services, unless `order` is not the newest sequence number.
-    /*>>set_running*/ fn power(&mut self, up: bool, order: u16) -> Outcome {
+    fn set_running(&mut self, up: bool, order: u16) -> Outcome {
         if order <= self.power_order {
             return Outcome::Ignored;
         }
@@ -318,7 +323,8 @@ impl Ledger {
     /// Returns whether `node` is in service and has a ready container, which takes requests even if the node is cordoned.
     #[cold]
     pub(super) fn serves_requests(&self, node: NodeId) -> bool {
-        self.node(node).serves() && self.containers().iter().any(|(_, record)| record.node == Some(node) && record.is_ready())
+        self.node(node).serves()
+            && self.containers().iter().any(|(_, record)| record.node == Some(node) && record.is_ready())
     }
 
     /// Initialises an empty ledger with the services of a scenario.
@@ -351,7 +357,7 @@ impl Ledger {
             ContainerCommand::Create { container, service, replica, version } => {
                 containers.create(container, service, replica, version)
             }
-            ContainerCommand::Place { container, node } => containers.place(container, node),
+            ContainerCommand::Place { container, node } => containers.bind_to_node(container, node),
             ContainerCommand::Report { container, node, attempt, status, restarts, serial } => {
                 containers.report(container, node, attempt, ContainerReport { status, restarts, serial })
             }
@@ -359,7 +365,7 @@ impl Ledger {
                 containers.displace(container, node, attempt)
             }
             ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
-            ContainerCommand::Scale { service, replicas, order } => containers.service(service, |record| {
+            ContainerCommand::Scale { service, replicas, order } => containers.update_service(service, |record| {
                 let is_newer = order > record.scale_order;
                 if is_newer {
                     record.scale_order = order;
@@ -367,7 +373,7 @@ impl Ledger {
                 }
                 is_newer
             }),
-            ContainerCommand::Update { service, version, order } => containers.service(service, |record| {
+            ContainerCommand::Update { service, version, order } => containers.update_service(service, |record| {
                 let is_newer = order > record.update_order;
                 if is_newer {
                     record.update_order = order;
@@ -375,7 +381,7 @@ impl Ledger {
                 }
                 is_newer
             }),
-            ContainerCommand::Settle { service, version } => containers.service(service, |record| {
+            ContainerCommand::Settle { service, version } => containers.update_service(service, |record| {
                 record.version == version && record.settled.replace(version) != Some(version)
             }),
             ContainerCommand::Cordon { node, drain, order } => self.update_node(node, |record| {
@@ -389,23 +395,22 @@ impl Ledger {
             ContainerCommand::Drained { node } => {
                 self.update_node(node, |record| record.cordoned && !std::mem::replace(&mut record.drained, true))
             }
-            ContainerCommand::Power { up, order } => containers.power(up, order),
-            ContainerCommand::Fit { service, replicas } => {
-                containers.service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas)
-            }
+            ContainerCommand::Power { up, order } => containers.set_running(up, order),
+            ContainerCommand::Fit { service, replicas } => containers
+                .update_service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas),
             ContainerCommand::MoveShard { shard, from, to, boot } => self.move_shard(shard, from, to, boot),
             ContainerCommand::Fail { service, .. } => {
-                containers.service(service, |record| !std::mem::replace(&mut record.failed, true))
+                containers.update_service(service, |record| !std::mem::replace(&mut record.failed, true))
             }
         }
     }
 
     /// Returns whether `change` was recorded before, so that it changes nothing and may be acknowledged.
-    /*>>is_container_command_recorded*/ pub(super) fn knows_container_command(&self, change: &ContainerCommand) -> bool {
+    pub(super) fn is_container_command_recorded(&self, change: &ContainerCommand) -> bool {
         let service = |service: ServiceId| self.containers.services.get(service.index()).copied().unwrap_or_default();
         match *change {
             ContainerCommand::Report { container, node, attempt, serial, .. } => {
-                self.containers.standing(container, node, attempt, serial) != ReportOrder::News
+                self.containers.classify_report(container, node, attempt, serial) != ReportOrder::News
             }
             ContainerCommand::Scale { service: id, order, .. } => service(id).scale_order >= order,
             ContainerCommand::Update { service: id, order, .. } => service(id).update_order >= order,

@@ -88,13 +88,13 @@ impl Records {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (TaskId, &Record)> {
-        let first = self.place(TaskId(self.forgotten)).map_or(0, |(_, index)| index);
+        let first = self.locate(TaskId(self.forgotten)).map_or(0, |(_, index)| index);
         let shared = self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(first);
         (self.forgotten..).map(TaskId).zip(shared.chain(self.recent.iter()))
     }
 
     /// Returns the index of the chunk that holds the shared record of `task`, and the record's index in that chunk.
-    /*>>locate*/ fn place(&self, task: TaskId) -> Option<(usize, usize)> {
+    fn locate(&self, task: TaskId) -> Option<(usize, usize)> {
         let before_end = (self.forgotten..self.recent_start).contains(&task.0).then(|| self.recent_start - task.0)?;
         let index = self.chunks.len() * CHUNK - before_end as usize;
         Some((index / CHUNK, index % CHUNK))
@@ -102,18 +102,19 @@ impl Records {
 
     #[cold]
     fn get_shared(&self, task: TaskId) -> Option<&Record> {
-        self.place(task).map(|(chunk, index)| &self.chunks[chunk][index])
+        self.locate(task).map(|(chunk, index)| &self.chunks[chunk][index])
     }
 
     #[cold]
     fn unshare(&mut self, task: TaskId) -> Option<&mut Record> {
-        self.place(task).map(|(chunk, index)| &mut Arc::make_mut(&mut self.chunks[chunk])[index])
+        self.locate(task).map(|(chunk, index)| &mut Arc::make_mut(&mut self.chunks[chunk])[index])
     }
 
     #[cold]
     fn share(&mut self) {
         while self.recent.len() > RECENT_MAX {
-            self.chunks.push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |record| *record))));
+            self.chunks
+                .push(Arc::new(std::array::from_fn(|_| self.recent.advance().map_or(UNKNOWN, |record| *record))));
             self.recent_start += CHUNK as u32;
         }
     }

@@ -29,7 +29,7 @@ impl ShardMap {
 
     pub(super) fn bytes(&self) -> u64 {
         const SLOT_BYTES: u64 = 2;
-self.slots.len() as u64 * SLOT_BYTES
+        self.slots.len() as u64 * SLOT_BYTES
     }
 }
 

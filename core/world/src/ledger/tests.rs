@@ -83,14 +83,14 @@ fn orphans_are_kept_until_the_node_restarts_or_is_declared_down_again() {
         down,
         Command::Requeue { task: TASK, attempt: 1, reason: RequeueReason::NodeLost },
     ]);
-    assert_eq!(ledger.strays(A).collect::<Vec<_>>(), [(TASK, 1)]);
+    assert_eq!(ledger.orphans(A).collect::<Vec<_>>(), [(TASK, 1)]);
     ledger.apply(&Command::NodeUp { node: A });
-    assert_eq!(ledger.strays(A).count(), 1);
-    assert_eq!(ledger.strays(B).count(), 0);
+    assert_eq!(ledger.orphans(A).count(), 1);
+    assert_eq!(ledger.orphans(B).count(), 0);
     for command in [Command::Join { node: A, boot: 2 }, down] {
         let mut ledger = ledger.clone();
         ledger.apply(&command);
-        assert_eq!(ledger.strays(A).count(), 0, "{command:?}");
+        assert_eq!(ledger.orphans(A).count(), 0, "{command:?}");
     }
 }
 

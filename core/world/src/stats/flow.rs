@@ -12,7 +12,7 @@ pub struct Flow {
     /// The number of tasks that are blocked on I/O.
     blocked: Gauge,
     /// The time up to which the counts have been integrated.
-    /*>>integrated_until*/ last: Time,
+    integrated_until: Time,
     /// Integrals over the closed buckets, in task microseconds.
     closed: Integrals<u128>,
     /// Integrals over the open bucket.
@@ -34,8 +34,8 @@ struct Bucket {
 /// The numbers of waiting and running tasks, integrated over time.
 #[derive(Clone, Copy, Debug, Default)]
 struct Integrals<T> {
-waiting: T,
-running: T,
+    waiting: T,
+    running: T,
 }
 
 impl Default for Flow {
@@ -44,7 +44,7 @@ impl Default for Flow {
             waiting: 0,
             running: 0,
             blocked: Gauge::default(),
-            last: Time::ZERO,
+            integrated_until: Time::ZERO,
             closed: Integrals::default(),
             open: Integrals::default(),
             end: Time::ZERO + FIRST_WIDTH,
@@ -130,34 +130,34 @@ impl Flow {
         if now >= self.end {
             self.close(now);
         }
-        let elapsed = now.0 - self.last.0;
+        let elapsed = now.0 - self.integrated_until.0;
         self.open.waiting += u64::from(self.waiting) * elapsed;
         self.open.running += u64::from(self.running) * elapsed;
-        self.last = now;
+        self.integrated_until = now;
     }
 
     /// Closes every bucket that ends at or before `now`.
     #[cold]
     fn close(&mut self, now: Time) {
         while now >= self.end {
-            let elapsed = self.end.0 - self.last.0;
+            let elapsed = self.end.0 - self.integrated_until.0;
             self.open.waiting += u64::from(self.waiting) * elapsed;
             self.open.running += u64::from(self.running) * elapsed;
-            self.last = self.end;
+            self.integrated_until = self.end;
             let Integrals { waiting, running } = std::mem::take(&mut self.open);
             let completed = std::mem::take(&mut self.open_completed);
             self.closed.waiting += u128::from(waiting);
             self.closed.running += u128::from(running);
             self.buckets.push(Bucket { waiting, running, completed });
             if self.buckets.len() == SERIES_BUCKETS {
-                self.double();
+                self.double_width();
             }
-            self.end = self.last + self.width;
+            self.end = self.integrated_until + self.width;
         }
     }
 
     /// Doubles the bucket width by merging adjacent pairs of buckets.
-    /*>>double_width*/ fn double(&mut self) {
+    fn double_width(&mut self) {
         self.width = self.width + self.width;
         self.buckets = self
             .buckets
@@ -177,8 +177,8 @@ impl Flow {
         let mut flow = self.clone();
         flow.advance(now);
         let elapsed = (now.0 as f64).max(1.0);
-let mean = |closed: u128, open: u64| (closed + u128::from(open)) as f64 / elapsed;
-[mean(flow.closed.waiting, flow.open.waiting), mean(flow.closed.running, flow.open.running)]
+        let mean = |closed: u128, open: u64| (closed + u128::from(open)) as f64 / elapsed;
+        [mean(flow.closed.waiting, flow.open.waiting), mean(flow.closed.running, flow.open.running)]
     }
 
     /// Returns the time series up to `now`.

@@ -32,11 +32,11 @@ impl Histogram {
     /// Returns the bucket index of `value`. Values below 64 have one bucket each. Above that, each power of two is split into 64 buckets.
     pub fn bucket(value: u64) -> usize {
         let shift = (value | SUB_BUCKETS as u64).ilog2() - SUB_BUCKETS.ilog2();
-shift as usize * SUB_BUCKETS + (value >> shift) as usize
+        shift as usize * SUB_BUCKETS + (value >> shift) as usize
     }
 
     /// Returns the largest value that falls into `bucket`.
-    /*>>upper_bound*/ pub fn upper(bucket: usize) -> u64 {
+    pub fn upper_bound(bucket: usize) -> u64 {
         let doublings = bucket / SUB_BUCKETS;
         match doublings {
             0 => bucket as u64,
@@ -51,7 +51,7 @@ shift as usize * SUB_BUCKETS + (value >> shift) as usize
             seen += u64::from(*count);
             seen >= rank
         });
-        bucket.map_or(u64::MAX, Self::upper)
+        bucket.map_or(u64::MAX, Self::upper_bound)
     }
 }
 
@@ -63,9 +63,9 @@ mod tests {
     fn buckets_meet_without_gap_or_overlap() {
         for value in (0..100_000).chain([u64::MAX / 2, u64::MAX]) {
             let bucket = Histogram::bucket(value);
-            assert!(value <= Histogram::upper(bucket), "{value}");
-            assert!(bucket == 0 || value > Histogram::upper(bucket - 1), "{value}");
-            assert!(Histogram::upper(bucket) as f64 <= value as f64 * (1.0 + 1.0 / 64.0) + 1.0, "{value}");
+            assert!(value <= Histogram::upper_bound(bucket), "{value}");
+            assert!(bucket == 0 || value > Histogram::upper_bound(bucket - 1), "{value}");
+            assert!(Histogram::upper_bound(bucket) as f64 <= value as f64 * (1.0 + 1.0 / 64.0) + 1.0, "{value}");
         }
     }
 }

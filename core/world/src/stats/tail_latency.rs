@@ -9,14 +9,14 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 
 /// The number of [`Histogram`] buckets that are combined into one bin of a time bucket.
-/*>>BUCKETS_PER_BIN*/ const COARSE: usize = 4;
+const BUCKETS_PER_BIN: usize = 4;
 /// The number of [`Histogram`] buckets per bar of the whole run's distribution, which gives two bars per power of two.
-/*>>BUCKETS_PER_BAR*/ const BAR: usize = 32;
+const BUCKETS_PER_BAR: usize = 32;
 /// The width of a time bucket, as a multiple of the bucket width of a [`crate::view::Series`].
-/*>>WIDTH_FACTOR*/ const WIDER: u64 = (crate::view::SERIES_BUCKETS / LATENCY_BUCKETS) as u64;
+const WIDTH_FACTOR: u64 = (crate::view::SERIES_BUCKETS / LATENCY_BUCKETS) as u64;
 
 /// The non-empty bins of a histogram as `(bin, count)`, in ascending order.
-/*>>Bins*/ type Steps = Arc<[(u16, u32)]>;
+type Bins = Arc<[(u16, u32)]>;
 
 /// Turnaround percentiles (tail latencies) over time.
 #[derive(Clone, Debug)]
@@ -32,14 +32,14 @@ pub struct Tails {
 
 #[derive(Clone, Debug)]
 struct Bucket {
-    /*>>bins*/ steps: Steps,
+    bins: Bins,
     /// The 50th, 95th and 99th percentiles in microseconds, or 0 for an empty bucket.
     percentiles: [u64; 3],
 }
 
 impl Default for Tails {
     fn default() -> Self {
-        let width = Duration(super::FIRST_WIDTH.0 * WIDER);
+        let width = Duration(super::FIRST_WIDTH.0 * WIDTH_FACTOR);
         Self { buckets: Vec::new(), open: Vec::new(), end: Time::ZERO + width, width, bars: Vec::new() }
     }
 }
@@ -52,14 +52,14 @@ impl Tails {
             self.close(now);
         }
         let fine_bin = Histogram::bucket(turnaround.0);
-        add_count(&mut self.open, fine_bin / COARSE, 1);
-        add_count(&mut self.bars, fine_bin / BAR, 1);
+        add_count(&mut self.open, fine_bin / BUCKETS_PER_BIN, 1);
+        add_count(&mut self.bars, fine_bin / BUCKETS_PER_BAR, 1);
     }
 
     #[cold]
     fn close(&mut self, now: Time) {
         while now >= self.end {
-            self.buckets.push(Bucket::of(&self.open));
+            self.buckets.push(Bucket::from_counts(&self.open));
             self.open.clear();
             let begin = self.end;
             if self.buckets.len() == LATENCY_BUCKETS {
@@ -75,20 +75,29 @@ impl Tails {
         let mut tails = self.clone();
         tails.close(now);
         if now.0 > tails.end.0 - tails.width.0 {
-            tails.buckets.push(Bucket::of(&tails.open));
+            tails.buckets.push(Bucket::from_counts(&tails.open));
         }
-        let percentile_series = |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
+        let percentile_series =
+            |n: usize| tails.buckets.iter().map(|bucket| (bucket.percentiles[n] as f64 / 1e6) as f32).collect();
         let bars = tails.bars.iter().enumerate().filter(|(_, count)| **count > 0);
-        let bars = bars.map(|(bar, count)| (Histogram::upper(bar * BAR + BAR - 1) as f64 / 1e6, *count));
-        Latency { width: tails.width, p50: percentile_series(0), p95: percentile_series(1), p99: percentile_series(2), bars: bars.collect() }
+        let bars = bars.map(|(bar, count)| {
+            (Histogram::upper_bound(bar * BUCKETS_PER_BAR + BUCKETS_PER_BAR - 1) as f64 / 1e6, *count)
+        });
+        Latency {
+            width: tails.width,
+            p50: percentile_series(0),
+            p95: percentile_series(1),
+            p99: percentile_series(2),
+            bars: bars.collect(),
+        }
     }
 }
 
 impl Bucket {
     /// Creates a bucket from the number of values in each bin.
-    /*>>from_counts*/ fn of(counts: &[u32]) -> Self {
+    fn from_counts(counts: &[u32]) -> Self {
         let bins = (0..).zip(counts).filter(|(_, count)| **count > 0).map(|(bin, count)| (bin, *count));
-        let bins: Steps = bins.collect();
+        let bins: Bins = bins.collect();
         let total: u64 = bins.iter().map(|(_, count)| u64::from(*count)).sum();
         let percentile = |percent: u64| {
             let rank = nearest_rank(total, percent);
@@ -97,19 +106,19 @@ impl Bucket {
                 seen += u64::from(*count);
                 seen >= rank
             });
-            bin.map_or(0, |(bin, _)| Histogram::upper(usize::from(*bin) * COARSE + COARSE - 1))
+            bin.map_or(0, |(bin, _)| Histogram::upper_bound(usize::from(*bin) * BUCKETS_PER_BIN + BUCKETS_PER_BIN - 1))
         };
         let percentiles = [50, 95, 99].map(percentile);
-        Self { steps: bins, percentiles }
+        Self { bins, percentiles }
     }
 
     /// Returns this bucket merged with `next`.
     fn joined(&self, next: &Self) -> Self {
         let mut counts = Vec::new();
-        for (bin, count) in self.steps.iter().chain(next.steps.iter()) {
+        for (bin, count) in self.bins.iter().chain(next.bins.iter()) {
             add_count(&mut counts, usize::from(*bin), *count);
         }
-        Self::of(&counts)
+        Self::from_counts(&counts)
     }
 }
 
@@ -145,7 +154,8 @@ mod tests {
         for (index, found) in latency.p95.iter().enumerate() {
             let from = index as u64 * latency.width.0;
             let to = (index as u64 + 1) * latency.width.0;
-            let mut values: Vec<u64> = all.iter().filter(|sample| sample.0 >= from && sample.0 < to).map(|sample| sample.1).collect();
+            let mut values: Vec<u64> =
+                all.iter().filter(|sample| sample.0 >= from && sample.0 < to).map(|sample| sample.1).collect();
             values.sort_unstable();
             let exact = values[nearest_rank(values.len() as u64, 95) as usize - 1] as f64 / 1e6;
             assert!(f64::from(*found) >= exact * 0.999, "{exact} {found}");

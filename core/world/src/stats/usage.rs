@@ -82,14 +82,14 @@ mod tests {
     use super::*;
 
     /// Returns the readings for two processors, one of which is in use from 15 ms on.
-    /*>>half_busy*/ fn half(at: Time) -> Meters {
+    fn half_busy(at: Time) -> Meters {
         Meters { used: u128::from(at.0.saturating_sub(15_000)) * 1_000, owned: u128::from(at.0) * 2_000 }
     }
 
     #[test]
     fn each_bucket_has_its_own_share() {
-        assert_eq!(Usage::default().shares(Time(35_000), half), [0.0, 0.25, 0.5, 0.5]);
-        assert_eq!(Usage::default().shares(Time(0), half), [0.0; 0]);
+        assert_eq!(Usage::default().shares(Time(35_000), half_busy), [0.0, 0.25, 0.5, 0.5]);
+        assert_eq!(Usage::default().shares(Time(0), half_busy), [0.0; 0]);
         assert_eq!(Usage::default().shares(Time(20_000), |_| Meters::default()), [0.0, 0.0]);
     }
 
@@ -97,10 +97,10 @@ mod tests {
     fn shares_do_not_depend_on_when_the_meters_are_read() {
         let mut usage = Usage::default();
         for at in (0..40_000_000).step_by(7_003) {
-            usage.close(Time(at), half);
+            usage.close(Time(at), half_busy);
         }
         let end = Time(40_000_000);
-        assert_eq!(usage.shares(end, half), Usage::default().shares(end, half));
-        assert!(usage.shares(end, half).len() <= SERIES_BUCKETS);
+        assert_eq!(usage.shares(end, half_busy), Usage::default().shares(end, half_busy));
+        assert!(usage.shares(end, half_busy).len() <= SERIES_BUCKETS);
     }
 }

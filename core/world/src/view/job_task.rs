@@ -19,8 +19,13 @@ impl JobTask {
     }
 
     /// Returns the indices of the job in the scenario, of the stage in the job, and of the task in the stage. A speculative copy has the indices of its original.
-    /*>>indices*/ pub fn place(self) -> [usize; 3] {
+    pub fn indices(self) -> [usize; 3] {
         self.indices
+    }
+
+    /// The older name of [`Self::indices`].
+    pub fn place(self) -> [usize; 3] {
+        self.indices()
     }
 
     /// Returns whether the task is a speculative copy.

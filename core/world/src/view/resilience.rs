@@ -105,7 +105,7 @@ impl ClientFigures {
     /// Returns whether there was no outage in the last five seconds.
     pub fn has_recovered(&self) -> bool {
         const RECOVERY_SECONDS: f64 = 5.0;
-self.outage == 0.0 || self.calm >= RECOVERY_SECONDS
+        self.outage == 0.0 || self.calm >= RECOVERY_SECONDS
     }
 }
 

@@ -85,8 +85,8 @@ impl Batch {
     #[inline(never)]
     pub fn size_bytes(&self) -> usize {
         const TASK_BYTES: usize = 96;
-const JOB_BYTES: usize = 256;
-self.tasks.len() * TASK_BYTES + self.jobs.len() * JOB_BYTES * (1 + self.ledgers.len())
+        const JOB_BYTES: usize = 256;
+        self.tasks.len() * TASK_BYTES + self.jobs.len() * JOB_BYTES * (1 + self.ledgers.len())
     }
 }
 
@@ -126,10 +126,10 @@ impl World {
     #[inline]
     pub(super) fn is_batch_task(&self, task: TaskId) -> bool {
         #[inline(never)]
-        /*>>contains_task*/ fn has(batch: &Batch, task: TaskId) -> bool {
+        fn contains_task(batch: &Batch, task: TaskId) -> bool {
             batch.index_of(task).is_some()
         }
-        self.batch.as_deref().is_some_and(|batch| has(batch, task))
+        self.batch.as_deref().is_some_and(|batch| contains_task(batch, task))
     }
 
     /// Returns whether `task` belongs to a batch job and has been cancelled.

@@ -140,7 +140,12 @@ impl World {
     }
 
     /// Emits the event for a controller's decision.
-    fn emit_control_adjustment(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, adjustment: Adjustment) -> Option<Seq> {
+    fn emit_control_adjustment(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        cause: Option<Seq>,
+        adjustment: Adjustment,
+    ) -> Option<Seq> {
         let site = self.serving_control().map_or(Site::Gateway, Site::Control);
         self.emit_incident(sink, site, cause, Incident::Elastic(adjustment))
     }
@@ -160,6 +165,6 @@ impl Elastic {
     /// Returns the approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
         const SCALER_BYTES: usize = 6_144;
-self.scalers.len() * SCALER_BYTES + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
+        self.scalers.len() * SCALER_BYTES + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
     }
 }

@@ -15,7 +15,7 @@ impl World {
         cause: Option<Seq>,
         kind: EventKind,
     ) -> Option<Seq> {
-        if sink.on { Some(self.emit_whole(sink, site, cause, kind)) } else { None }
+        if sink.on { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
     }
 
     /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a fingerprint. It generates several times as much code, so it is meant for events that every task or message has.
@@ -39,7 +39,7 @@ impl World {
     /// Emits a consensus protocol's `note` about a decision, with the fast path of [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
-        let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
+        let Some(fingerprint) = sink.fingerprint() else { return self.emit_to_sink(sink, site, cause, (*note).into()) };
         fingerprint.hash_head(self.next_seq, self.now, site, cause);
         fingerprint.hash_note(note);
         fingerprint.hash_candidates(&self.candidates);
@@ -47,7 +47,7 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>emit_to_sink*/ fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
+    fn emit_to_sink(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
         sink.emit(Event { seq: self.next_seq, at: self.now, site, cause, kind }, &self.candidates);
         self.count_event()
     }
@@ -67,7 +67,7 @@ impl World {
     #[cold]
     fn keep_decision(&mut self, seq: Seq) {
         if let Some(decision) = self.decision.take() {
-            self.recent_decisions.keep(seq, decision);
+            self.recent_decisions.push(seq, decision);
         }
     }
 }

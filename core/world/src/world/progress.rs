@@ -23,7 +23,7 @@ use waits::{LivenessSurvey, Wait};
 const SLACK: Duration = Duration(10_000_000);
 
 /// The attempt number from which a task counts as livelocked, if none of its work is kept and no task ends.
-/*>>LIVELOCK_ATTEMPTS*/ const RESTARTS: u32 = 4;
+const LIVELOCK_ATTEMPTS: u32 = 4;
 
 /// Number of waiting tasks per running task above which the queue counts as a backlog.
 const BACKLOG_RATIO: u64 = 10;
@@ -38,7 +38,7 @@ struct Group {
 }
 
 /// Adds `task` to `group` if their causes match. Otherwise keeps only the cause that sorts first.
-/*>>add_to_group*/ fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
+fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
     match group {
         Some(group) if group.cause == cause => {
             group.tasks += 1;
@@ -89,7 +89,7 @@ impl World {
         let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
-        let is_over = !self.must_decide() && self.is_quiet();
+        let is_over = !self.must_decide() && self.can_stop();
         let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
         let [mut blocked, mut undispatched, mut overdue] = [None; 3];
         let mut tasks = 0;
@@ -97,11 +97,11 @@ impl World {
         for (id, task) in open_tasks() {
             tasks += 1;
             match survey.wait_of(id, task) {
-                Wait::Blocked(cause, since) => gather(&mut blocked, cause, since, id),
+                Wait::Blocked(cause, since) => add_to_group(&mut blocked, cause, since, id),
                 Wait::Dispatch(since) if is_overdue(since) => {
-                    gather(&mut undispatched, survey.dispatch_cause(since), since, id)
+                    add_to_group(&mut undispatched, survey.dispatch_cause(since), since, id)
                 }
-                Wait::Due(cause, since) if is_overdue(since) => gather(&mut overdue, cause, since, id),
+                Wait::Due(cause, since) if is_overdue(since) => add_to_group(&mut overdue, cause, since, id),
                 Wait::Dependency => dependents += 1,
                 _ => {}
             }
@@ -110,8 +110,9 @@ impl World {
         if let Some(blocked) = &mut blocked {
             blocked.tasks += undispatched.take().map_or(0, |undispatched| undispatched.tasks);
         }
-        let late =
-            overdue.map(|group| Group { tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks), ..group }).or(undispatched);
+        let late = overdue
+            .map(|group| Group { tasks: group.tasks + undispatched.map_or(0, |waiting| waiting.tasks), ..group })
+            .or(undispatched);
         let fault = late.and_then(|_| self.active_fault());
         let stuck = late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
@@ -130,7 +131,7 @@ impl World {
             broken: late.is_some() && fault.is_none(),
             sentence: String::new(),
         };
-        unfinished.sentence = unfinished.worded(&Time(since.0 / 1_000 * 1_000).to_string());
+        unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
         Some(unfinished)
     }
 
@@ -141,7 +142,8 @@ impl World {
         let is_long = |since: Time| self.now.since(since) > bound;
         let has_backlog = tally.waiting > BACKLOG_RATIO * tally.running.max(1);
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
-            task.attempt >= RESTARTS && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
+            task.attempt >= LIVELOCK_ATTEMPTS
+                && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
         };
         if is_long(self.last_completion) && self.tasks.open().any(keeps_restarting) {
             Cause::Restarted

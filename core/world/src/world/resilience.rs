@@ -185,8 +185,8 @@ impl World {
         let healing = &state.healing;
         Some(Box::new(ResilienceView {
             clients: (!state.client_groups.is_empty()).then(|| self.client_metrics(state)),
-            detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
-            healing: healing.figures,
+            detector: state.detection.as_ref().map(|detection| detection.metrics(self.now)),
+            healing: healing.metrics,
             alarms: state.alarms.iter().map(|alarm| alarm.view.clone()).collect(),
             availability: state.units.as_ref().map(|units| self.availability(units)),
             ejected: healing.ejected.clone(),

@@ -133,7 +133,8 @@ impl World {
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
             Some((record_name, field)) => current_records.iter().find_map(|datum| {
                 let Datum::Record(record, fields) = datum else { return None };
-                let index = record.fields().iter().position(|candidate| *candidate == field && record.name() == record_name)?;
+                let index =
+                    record.fields().iter().position(|candidate| *candidate == field && record.name() == record_name)?;
                 fields.get(index).cloned()
             }),
         };
@@ -143,7 +144,8 @@ impl World {
     fn next_item(&self) -> Option<Item> {
         let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
         let running = || self.workers.iter().find_map(|worker| worker.current_items(self.now).next());
-        let waiting = || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|server| first(&*server.queue));
+        let waiting =
+            || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|server| first(&*server.queue));
         first(&*self.dispatcher().central_queue).or_else(waiting).or_else(running)
     }
 }

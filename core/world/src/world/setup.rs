@@ -12,7 +12,7 @@ use switchyard_base::graph::Graph;
 use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
 use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::geoproximity::{EARTH_KM, central_angle};
-use switchyard_policies::place::Outline;
+use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::Features;
 use switchyard_scenario::{Additions, Arrivals, Batch, IoBurst, Policies, Scenario, Source, TaskSpec, TaskTraits};
 
@@ -232,8 +232,9 @@ impl Setup {
         for name in scenario.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
             intern(&mut self.regions, name);
         }
-        let coordinates = |name: &String| network.places.get(name).map(|location| [location.latitude, location.longitude]);
-self.coordinates = self.regions.iter().map(coordinates).collect();
+        let coordinates =
+            |name: &String| network.places.get(name).map(|location| [location.latitude, location.longitude]);
+        self.coordinates = self.regions.iter().map(coordinates).collect();
         let count = self.regions.len();
         self.control_region = self.region(network.region.as_deref());
         self.region_latencies = vec![Duration::ZERO; count * count];
@@ -247,9 +248,14 @@ self.coordinates = self.regions.iter().map(coordinates).collect();
     }
 
     /// Returns the information about the task graph that placement policies may use in advance.
-    pub fn task_graph_info(&self) -> Option<Outline<'_>> {
+    pub fn task_graph_info(&self) -> Option<TaskGraphInfo<'_>> {
         let graph = self.graph.as_ref()?;
-        Some(Outline { graph, work: &self.vertex_work, demand: &self.vertex_demand, fetch: &self.vertex_fetch_time })
+        Some(TaskGraphInfo {
+            graph,
+            work: &self.vertex_work,
+            demand: &self.vertex_demand,
+            fetch: &self.vertex_fetch_time,
+        })
     }
 
     /// Returns the time to transfer `amount` thousandths of a data unit between two nodes.
@@ -315,7 +321,9 @@ self.coordinates = self.regions.iter().map(coordinates).collect();
             (None, _) => None,
         };
         let mut plans = BTreeMap::new();
-        for (index, extra) in additions.workload.get(self.sources.len()).iter().flat_map(|extra| &extra.tasks).enumerate() {
+        for (index, extra) in
+            additions.workload.get(self.sources.len()).iter().flat_map(|extra| &extra.tasks).enumerate()
+        {
             if !extra.io_bursts.is_empty() {
                 plans.insert(index, IoPlan::Bursts(self.bursts.len()));
                 self.bursts.push(extra.io_bursts.clone());
@@ -323,7 +331,7 @@ self.coordinates = self.regions.iter().map(coordinates).collect();
         }
         let class_of = |task: &TaskSpec| {
             let index = task.class.as_ref().and_then(|name| self.classes.iter().position(|existing| existing == name));
-index.map_or(class, |index| ClassId(index as u16))
+            index.map_or(class, |index| ClassId(index as u16))
         };
         let first_vertex = self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
         let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
@@ -361,7 +369,7 @@ impl TaskAttributes {
         io: IoPlan::Never,
         tenant: TenantId(0),
         region: RegionId(0),
-        key: TaskKey::Own,
+        key: TaskKey::Unique,
     };
 }
 

@@ -16,16 +16,16 @@ fn run(text: &str) -> (World, Trace) {
 }
 
 /// Returns the name of each container's node, keyed by container name.
-/*>>container_nodes*/ fn places(view: &View) -> BTreeMap<&str, &str> {
+fn container_nodes(view: &View) -> BTreeMap<&str, &str> {
     let name = |node: Option<switchyard_base::ids::NodeId>| node.map_or("", |node| &view.workers[node.index()].name);
     view.containers.iter().map(|container| (&*container.name, name(container.node))).collect()
 }
 
-/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
     trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
 }
 
-/*>>NODE_LOSS_SCENARIO*/ const LOSS: &str = "
+const NODE_LOSS_SCENARIO: &str = "
 nodes: [{count: 3, cpu: 2}]
 policies: {detect: {heartbeat: 10s, timeout: 50s}}
 services:
@@ -36,20 +36,27 @@ services:
 #[test]
 fn containers_of_a_lost_node_are_replaced_after_their_delay() {
     for control in ["", "control: raft\n"] {
-        let text = |until: u32| format!("{LOSS}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n");
+        let text =
+            |until: u32| format!("{NODE_LOSS_SCENARIO}{control}until: {until}s\nscript: [{{at: 60s, crash: w1}}]\n");
         let (world, trace) = run(&text(300));
         let view = world.view();
-        assert_eq!(view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(), [(3, 2), (1, 0)]);
+        assert_eq!(
+            view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(),
+            [(3, 2), (1, 0)]
+        );
         let lost = view.containers.iter().filter(|container| container.status == ContainerStatus::Lost);
         assert_eq!(lost.count(), 2);
-        let down = times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
+        let down = event_times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
         let (world, trace) = run(&text(500));
         let view = world.view();
-        assert_eq!(view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(), [(3, 3), (1, 0)]);
-        let moved = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
+        assert_eq!(
+            view.services.iter().map(|service| (service.containers, service.ready)).collect::<Vec<_>>(),
+            [(3, 3), (1, 0)]
+        );
+        let moved = event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
         assert_eq!(moved.len(), 1);
         assert!((moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
-        assert_eq!(places(&view)["bare-1"], "w1");
+        assert_eq!(container_nodes(&view)["bare-1"], "w1");
     }
 }
 
@@ -62,12 +69,16 @@ fn containers_stay_on_a_node_that_returns_before_eviction() {
         ("{at: 60s, crash: w1}, {at: 61s, restart: w1}", 6),
     ] {
         for control in ["", "control: raft\n"] {
-            let (world, trace) = run(&format!("{LOSS}{control}until: 900s\nscript: [{script}]\n"));
+            let (world, trace) = run(&format!("{NODE_LOSS_SCENARIO}{control}until: 900s\nscript: [{script}]\n"));
             let view = world.view();
-            assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 1], "{script} {control}");
-            assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. })), [0.0; 0]);
-            assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), starts);
-            let placements = places(&view);
+            assert_eq!(
+                view.services.iter().map(|service| service.ready).collect::<Vec<_>>(),
+                [3, 1],
+                "{script} {control}"
+            );
+            assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. })), [0.0; 0]);
+            assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), starts);
+            let placements = container_nodes(&view);
             assert_eq!(["web-1", "web-2", "web-3", "bare-1"].map(|name| placements[name]), ["w1", "w2", "w3", "w1"]);
         }
     }
@@ -76,9 +87,9 @@ fn containers_stay_on_a_node_that_returns_before_eviction() {
 #[test]
 fn eviction_delay_continues_across_a_leader_change() {
     let script = "script: [{at: 60s, crash: w1}, {at: 200s, crash: leader}]\n";
-    let (world, trace) = run(&format!("{LOSS}control: raft\nuntil: 600s\n{script}"));
-    let down = times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
-    let moved = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
+    let (world, trace) = run(&format!("{NODE_LOSS_SCENARIO}control: raft\nuntil: 600s\n{script}"));
+    let down = event_times(&trace, |kind| matches!(kind, EventKind::NodeDown { .. }))[0];
+    let moved = event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
     assert!(moved.len() == 1, "{moved:?} {down}");
     assert!((moved[0] - down - 300.0).abs() < 0.1, "{moved:?} {down}");
     assert_eq!(world.view().services[0].ready, 3);
@@ -99,7 +110,7 @@ fn a_daemon_has_one_container_on_each_node_that_takes_it() {
     assert_eq!(view.services[0].desired, 2);
     assert_eq!(view.services[0].ready, 2);
     assert_eq!(view.services[1].ready, 2);
-    let placements = places(&view);
+    let placements = container_nodes(&view);
     assert_eq!(placements["agent-1"], "a");
     assert_eq!(placements["agent-2"], "b");
     for (setting, ready) in [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)] {
@@ -115,14 +126,18 @@ fn a_daemon_follows_the_nodes_and_is_left_alone_by_a_drain() {
     for control in ["", "control: raft\n"] {
         let (world, trace) = run(&format!("{DAEMON}{control}{script}"));
         let view = world.view();
-        let placements = places(&view);
+        let placements = container_nodes(&view);
         assert_eq!(placements.iter().filter(|(name, _)| name.starts_with("agent")).count(), 2, "{placements:?}");
         assert_eq!(placements["agent-1"], "a");
         assert_eq!(placements["agent-4"], "d");
         assert_eq!(view.services[0].desired, 2);
         assert_eq!(view.services[0].ready, 2);
         assert_eq!(view.services[1].ready, 2);
-        assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).len(), 1, "but for its daemon");
+        assert_eq!(
+            event_times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).len(),
+            1,
+            "but for its daemon"
+        );
     }
 }
 
@@ -185,7 +200,7 @@ fn initially_placed_containers_keep_running() {
              - {{name: job, kind: job, work: 20s, placed_on: [a], depends_on: {{web: healthy}}}}\n"
         ));
         let view = world.view();
-        let placements = places(&view);
+        let placements = container_nodes(&view);
         assert_eq!(placements["web-1"], "b");
         assert_eq!(placements["web-2"], "b");
         assert_eq!(placements["agent-2"], "b");
@@ -195,8 +210,8 @@ fn initially_placed_containers_keep_running() {
             [(4, 0), (2, 0), (0, 1)]
         );
         // Containers that were already running are not started again, so only the other three start.
-        assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), 3);
-        let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
+        assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })).len(), 3);
+        let done = event_times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
         assert_eq!(done, [20.0]);
     }
 }
@@ -215,7 +230,7 @@ fn versions_are_spread_apart_from_each_other() {
     assert_eq!(run(&text("")).0.view().services[0].updated, 2);
     let view = run(&text(", match_label_keys: [pod-template-hash]")).0.view();
     assert!((view.services[0].ready, view.services[0].updated, view.services[0].containers) == (2, 2, 2));
-    assert_eq!(places(&view).into_values().collect::<std::collections::BTreeSet<_>>().len(), 2);
+    assert_eq!(container_nodes(&view).into_values().collect::<std::collections::BTreeSet<_>>().len(), 2);
 }
 
 #[test]
@@ -232,7 +247,7 @@ fn soft_spreads_over_a_label_that_no_node_has_leave_the_others_in_force() {
     let nodes = |optional| {
         let (world, _) = run(&text(optional));
         let view = world.view();
-        places(&view).into_values().map(str::to_owned).collect::<std::collections::BTreeSet<_>>().len()
+        container_nodes(&view).into_values().map(str::to_owned).collect::<std::collections::BTreeSet<_>>().len()
     };
     assert_eq!(nodes(true), 3);
     assert_eq!(nodes(false), 1);

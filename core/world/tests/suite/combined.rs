@@ -2,11 +2,11 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
-use switchyard_world::expect::{claims, figure};
+use switchyard_world::expect::{claims, metric_value};
 use switchyard_world::world::World;
 
 /// A scenario fragment that lets `web` serve the class `a`, without any scaling within a test.
-/*>>WEB_SERVES_CLASS_A*/ const SERVED: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
+const WEB_SERVES_CLASS_A: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
 
 fn run(parts: &[&str]) -> (Scenario, World) {
     let scenario = Scenario::parse(&format!("{{version: 1, {}}}", parts.concat())).unwrap();
@@ -19,7 +19,7 @@ fn run(parts: &[&str]) -> (Scenario, World) {
 fn check(parts: &[&str], expected: &[(&str, f64)]) {
     let view = run(parts).1.view();
     for (name, expected) in expected {
-        let found = figure(&view, name).unwrap();
+        let found = metric_value(&view, name).unwrap();
         assert!((found - expected).abs() < 1e-5, "{name} is {found}, not {expected}");
     }
 }
@@ -30,7 +30,7 @@ fn start_up_cpu_limit_and_shortest_first() {
     let text = "until: 20s, nodes: [{cpu: 2}], policies: {queue: sjf},
         services: [{name: web, limits: {cpu: 0.5}, start: 4s}],
         workload: [{class: a, tasks: [{work: 3s}, {work: 1s}, {work: 2s}]}]";
-    check(&[SERVED, text], &[("makespan", 16.0), ("all.wait.mean", 20.0 / 3.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("makespan", 16.0), ("all.wait.mean", 20.0 / 3.0)]);
 }
 
 /// `b` needs 3 / 0.75 = 4 s. By then `a` has done 1 s, and it does the other 2 s alone.
@@ -49,7 +49,7 @@ fn context_switches_in_a_replica_on_a_slow_node() {
     let text = "until: 10s, nodes: [{speed: 0.5}], services: [{name: web, requests: {cpu: 1}}],
         policies: {queue: {round_robin: {quantum: 1s, context_switch: 500ms}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
-    check(&[SERVED, text], &[("all.wait.mean", 2.75), ("all.response.max", 1.5), ("makespan", 5.5)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("all.wait.mean", 2.75), ("all.response.max", 1.5), ("makespan", 5.5)]);
 }
 
 /// Each replica runs 1 request and lets 1 wait. The plain task has a queue of its own.
@@ -59,7 +59,10 @@ fn queue_limit_applies_to_each_replica_separately() {
         policies: {queue_limit: 1, client: {timeout: 5s}},
         workload: [{class: a, tasks: [{arrival: 1s, work: 1s}]}, {class: b, tasks: [{arrival: 1.5s, work: 1s}]}],
         script: [{at: 1s, submit: {class: a, work: 1s, count: 5}}]";
-    check(&[SERVED, text], &[("failures.shed", 2.0), ("classes.a.turnaround.mean", 1.5), ("layers.b.answered", 1.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("failures.shed", 2.0), ("classes.a.turnaround.mean", 1.5), ("layers.b.answered", 1.0)],
+    );
 }
 
 /// 12 requests are 4 for each replica and 6 for each database node.
@@ -70,7 +73,7 @@ fn round_robin_takes_turns_among_replicas_and_among_the_nodes_that_they_call() {
         workload: [{class: a, limit: 12, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}, calls: db},
                    {class: db, service: {fixed: 50ms}, nodes: [db1, db2]}]";
     check(
-        &[SERVED, text],
+        &[WEB_SERVES_CLASS_A, text],
         &[("workers.w1.finished", 8.0), ("workers.db1.finished", 6.0), ("clients.latency.max", 0.15)],
     );
 }
@@ -81,7 +84,10 @@ fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
     let text = "until: 30s, nodes: [{}], policies: {client: {}},
         services: [{name: web, requests: {cpu: 1}, fails: {after: {fixed: 10.05s}, how: hang}}],
         workload: [{class: a, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 10ms}}]";
-    check(&[SERVED, text], &[("clients.failed", 0.0), ("clients.outage", 19.0), ("clients.success", 100.0 / 290.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("clients.failed", 0.0), ("clients.outage", 19.0), ("clients.success", 100.0 / 290.0)],
+    );
 }
 
 /// The request runs from 1 to 3 s. The container is restarted at 5 s and ready at 6 s, and all 4 s of work follow.
@@ -89,7 +95,7 @@ fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
 fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
     let text = "until: 20s, nodes: [{}], workload: [{class: a, tasks: [{arrival: 1s, work: 4s}]}],
         services: [{name: web, requests: {cpu: 1}, start: 1s, fails: {after: {fixed: 3s}, times: 1}, restart: {first: 2s}}]";
-    check(&[SERVED, text], &[("all.turnaround.max", 9.0), ("all.wait.max", 3.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("all.turnaround.max", 9.0), ("all.wait.max", 3.0)]);
 }
 
 /// The first request runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends at 6 s.
@@ -98,7 +104,7 @@ fn a_request_returns_from_io_and_preempts_another() {
     let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}}],
         policies: {queue: {priority: {preemptive: true}}},
         workload: [{class: a, tasks: [{work: 2s, io: {every: 1s, length: 3s}}, {work: 4s, priority: 1}]}]";
-    check(&[SERVED, text], &[("mean_waiting", 0.2), ("mean_in_system", 1.1), ("tasks.preempted", 1.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("mean_waiting", 0.2), ("mean_in_system", 1.1), ("tasks.preempted", 1.0)]);
 }
 
 /// 8 wide tasks go to 2 nodes and 8 narrow ones to 4. They use 2.4 of 5 × 20 + 10 processor seconds.
@@ -117,7 +123,7 @@ fn a_replica_that_is_scaled_away_hands_its_queue_to_one_on_a_cordoned_node() {
         services: [{name: web, replicas: 2, placed_on: [w1, w2], requests: {cpu: 1}, budget: {min_available: 2}}],
         script: [{at: 0.5s, drain: w1}, {at: 0.5s, drain: w2}, {at: 1s, submit: {class: a, work: 2s, count: 3}},
                  {at: 2s, scale: {service: web, replicas: 1}}]";
-    check(&[SERVED, text], &[("all.turnaround.mean", 3.5), ("makespan", 6.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("all.turnaround.mean", 3.5), ("makespan", 6.0)]);
 }
 
 /// At half speed and by deadline, the requests end at 4, 6 and 8 s, and the last 2 are 1 s late.
@@ -126,7 +132,7 @@ fn earliest_deadline_first_in_a_throttled_replica() {
     let text =
         "until: 10s, nodes: [{}], services: [{name: web, limits: {cpu: 0.5}, placed_on: [w1]}], policies: {queue: edf},
         workload: [{class: a, tasks: [{work: 1s, deadline: 7s}, {work: 2s, deadline: 4s}, {work: 1s, deadline: 5s}]}]";
-    check(&[SERVED, text], &[("missed", 2.0), ("all.max_lateness", 1.0), ("all.turnaround.mean", 6.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("missed", 2.0), ("all.max_lateness", 1.0), ("all.turnaround.mean", 6.0)]);
 }
 
 /// 8 requests split 3 to 1. Each takes 0.2 s in its tier and 0.2 s on the database of half speed.
@@ -153,7 +159,7 @@ fn a_timeout_in_a_replica_s_queue_wastes_an_attempt() {
         policies: {client: {timeout: 1.5s}, retry: {fixed: {attempts: 2, base: 1s}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
     let expected = [("clients.amplification", 1.5), ("clients.wasted", 1.0 / 3.0), ("clients.latency.max", 3.5)];
-    check(&[SERVED, text], &expected);
+    check(&[WEB_SERVES_CLASS_A, text], &expected);
 }
 
 /// Only `w2` holds the large tasks, so the longer one waits 1 s for the shorter.
@@ -170,7 +176,7 @@ fn processor_sharing_within_replicas_that_share_a_processor() {
     let text = "until: 10s, nodes: [{}], policies: {queue: processor_sharing},
         services: [{name: web, replicas: 2, placed_on: [w1, w1], requests: {cpu: 0.5}}],
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}, {work: 1s}]}]";
-    check(&[SERVED, text], &[("makespan", 3.0), ("all.turnaround.mean", 8.0 / 3.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("makespan", 3.0), ("all.turnaround.mean", 8.0 / 3.0)]);
 }
 
 /// The bucket has 2 tokens for the 5 requests of both sources.
@@ -180,7 +186,10 @@ fn a_rate_limit_covers_both_sources_of_a_service() {
         policies: {admit: {token_bucket: {burst: 2, rate: 0.01}}},
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}, {work: 1s}]},
                    {class: a, tasks: [{arrival: 1s, work: 1s}, {arrival: 1s, work: 1s}]}]";
-    check(&[SERVED, text], &[("layers.a.requests", 5.0), ("layers.a.answered", 2.0), ("failures.rate_limited", 3.0)]);
+    check(
+        &[WEB_SERVES_CLASS_A, text],
+        &[("layers.a.requests", 5.0), ("layers.a.answered", 2.0), ("failures.rate_limited", 3.0)],
+    );
 }
 
 /// The slices begin at 0, 1.5 and 3 s. The tasks wait 2 and 1.5 s, and the switches are idle time.
@@ -196,7 +205,7 @@ fn a_context_switch_costs_a_deadline_under_late_binding() {
 fn a_paused_replica_has_an_overdue_request_at_the_end() {
     let text = "until: 4.5s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
         script: [{at: 1s, pause: w1}, {at: 3s, resume: w1}], workload: [{class: a, tasks: [{work: 3s, deadline: 4s}]}]";
-    check(&[SERVED, text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_in_system", 1.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_in_system", 1.0)]);
 }
 
 /// A container holds 1 of 3 processors and a task another until 2 s, so the gang runs from 2 to 3 s.
@@ -212,7 +221,7 @@ fn a_gang_waits_for_a_task_beside_a_container() {
 fn replicas_that_start_together_share_the_requests_that_wait() {
     let text = "until: 10s, nodes: [{count: 2}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
         workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
-    check(&[SERVED, text], &[("makespan", 1.0)]);
+    check(&[WEB_SERVES_CLASS_A, text], &[("makespan", 1.0)]);
 }
 
 #[test]
@@ -233,7 +242,7 @@ fn a_commit_takes_1_round_trip_wherever_the_client_is() {
     for leader in ["n1", "n2"] {
         let text = "until: 3s, control: raft, compare: {}, nodes: [], network: {latency: {fixed: 100us}, region: a,
             control: [a, b, c], regions: {a: {b: 30ms, c: 30ms}, b: {c: 30ms}}}, script: [{at: 0s, timeout: ";
-        let trips = figure(&run(&[text, leader, "}]"]).1.view(), "probe.round_trips").unwrap();
+        let trips = metric_value(&run(&[text, leader, "}]"]).1.view(), "probe.round_trips").unwrap();
         assert!((0.95..1.2).contains(&trips), "{leader}: {trips}");
     }
 }

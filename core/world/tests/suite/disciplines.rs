@@ -15,11 +15,11 @@ fn run(text: &str) -> (View, Trace) {
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
-    assert_eq!(world.broken(), None, "{text}");
+    assert_eq!(world.violation(), None, "{text}");
     (world.view(), trace)
 }
 
-/*>>discipline_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
+fn discipline_keys() -> impl Iterator<Item = &'static str> {
     Queue::TABLE.iter().map(|entry| entry.key)
 }
 
@@ -95,7 +95,7 @@ fn single_worker_schedule_is_the_same_under_early_and_late_binding() {
 #[test]
 fn every_discipline_completes_all_tasks_on_several_nodes() {
     let mut rng = Rng::stream(6, "nodes");
-    for key in keys() {
+    for key in discipline_keys() {
         for (binding, extra_policies) in
             [("early", ""), ("late", ""), ("late", ", place: best_fit"), ("late", ", predict: estimate")]
         {
@@ -111,9 +111,9 @@ fn every_discipline_completes_all_tasks_on_several_nodes() {
 #[test]
 fn discipline_can_be_switched_at_any_time() {
     let mut rng = Rng::stream(7, "switch");
-    for key in keys() {
+    for key in discipline_keys() {
         let tasks = tasks(&mut rng, 40, 3);
-        let script: String = keys()
+        let script: String = discipline_keys()
             .enumerate()
             .map(|(index, other)| {
                 let at = 3 * index + 1;
@@ -133,7 +133,7 @@ fn discipline_can_be_switched_at_any_time() {
 #[test]
 fn every_discipline_survives_a_leader_change() {
     let mut rng = Rng::stream(8, "leaders");
-    for key in keys() {
+    for key in discipline_keys() {
         let tasks = tasks(&mut rng, 30, 3);
         let (view, _) = run(&format!(
             "version: 1\nuntil: 5m\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{cpu: 3}}, {{cpu: 4}}]\npolicies: {{binding: late, queue: {key}, detect: {{heartbeat: 500ms, timeout: 2s}}}}\nworkload:\n  - tasks:\n{tasks}script:\n  - {{at: 9s, crash: leader}}\n  - {{at: 15s, crash: w2}}\n  - {{at: 20s, restart: w2}}\n"
@@ -213,7 +213,7 @@ workload:
 }
 
 /// Returns the first start time of each task of the class `late`, in microseconds, and the number of preemptions.
-/*>>late_starts_and_preemptions*/ fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
+fn late_starts_and_preemptions(trace: &Trace) -> (Vec<u64>, usize) {
     let mut late = Vec::new();
     let mut starts = Vec::new();
     let mut preempted = 0;
@@ -229,7 +229,7 @@ workload:
 }
 
 /// Returns a scenario in which one tenant fills eight processors with one-hour tasks and another arrives a minute later.
-/*>>late_tenant_scenario*/ fn latecomer(queue: &str, late_settings: &str, rest: &str) -> String {
+fn late_tenant_scenario(queue: &str, late_settings: &str, rest: &str) -> String {
     let tasks = "arrivals: {uniform: {low: 1ms, high: 1ms}}, service: {fixed: 3600s}, limit: 12";
     format!(
         "version: 1
@@ -245,14 +245,17 @@ workload:
 #[test]
 fn a_later_tenant_gets_its_share_back_within_a_second() {
     for key in ["max_min", "drf"] {
-        let (starts, preempted) = latecomers(&run(&latecomer(key, "weight: 1", "")).1);
+        let (starts, preempted) = late_starts_and_preemptions(&run(&late_tenant_scenario(key, "weight: 1", "")).1);
         assert_eq!(starts[0] / 1_000_000, 3_600, "{key} without reclaim");
         assert_eq!(preempted, 0, "{key} without reclaim");
         let queue = format!("{{{key}: {{reclaim: true}}}}");
         // `share` is the late tenant's share in tasks, and `victims` the number of tasks preempted for it.
-        for (late_settings, share, victims) in [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)] {
+        for (late_settings, share, victims) in
+            [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)]
+        {
             for rest in ["until: 62s", "until: 62s\ncontrol: {raft: {nodes: 3}}"] {
-                let (starts, preempted) = latecomers(&run(&latecomer(&queue, late_settings, rest)).1);
+                let (starts, preempted) =
+                    late_starts_and_preemptions(&run(&late_tenant_scenario(&queue, late_settings, rest)).1);
                 assert_eq!(starts.len(), share, "{key}, {late_settings}, {rest}");
                 assert_eq!(preempted, victims, "{key}, {late_settings}, {rest}");
                 assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late_settings}, {rest}: {starts:?}");
@@ -293,8 +296,8 @@ workload:
         let mut trace = Trace::new(100_000);
         assert!(world.run_some(Time::NEVER, 5_000, &mut trace), "it does not end:\n{text}");
         assert_eq!(world.tally().completed, 40, "{text}");
-        assert_eq!(world.broken(), None, "{text}");
-        preempted += latecomers(&trace).1;
+        assert_eq!(world.violation(), None, "{text}");
+        preempted += late_starts_and_preemptions(&trace).1;
     }
     assert!(preempted > 100, "{preempted}");
 }

@@ -6,7 +6,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::place::{Place, PlacePolicy};
 use switchyard_scenario::{Input, Scenario, Step};
-use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
@@ -62,5 +62,5 @@ fn decides() {
 #[test]
 fn no_cost_bends_upwards() {
     let row = |policy: PlacePolicy| Row { policy: policy.key().to_owned(), window: policy.build().window() as u32 };
-    assert_no_bend("place", &policies().map(row).collect::<Vec<_>>(), TURNS);
+    assert_cost_scales("place", &policies().map(row).collect::<Vec<_>>(), TURNS);
 }

@@ -42,7 +42,7 @@ script:
 fn a_lost_vote_elects_two_leaders_in_one_term() {
     // n3 enters term 1 only when it campaigns, because it is isolated until then.
     let (world, trace) = run(&between_two_majorities("20ms", "16"));
-    let violation = world.broken().unwrap();
+    let violation = world.violation().unwrap();
     assert_eq!(violation.invariant, Invariant::ElectionSafety);
     assert_eq!(violation.replica, ReplicaId(2));
     assert_eq!(violation.term.0, 1);
@@ -61,7 +61,7 @@ fn a_lost_entry_elects_a_leader_without_what_was_committed() {
     // The two lost writes are the task's submission and its assignment. The vote in term 1 is older and survives.
     let text = between_two_majorities("1s", "2").replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
     let (world, _) = run(&text);
-    let Violation { invariant, replica, term, index } = world.broken().unwrap();
+    let Violation { invariant, replica, term, index } = world.violation().unwrap();
     assert_eq!(invariant, Invariant::LeaderCompleteness);
     assert!(replica != ReplicaId(0), "{replica} {term} {index}");
     assert!(term.0 >= 2, "{replica} {term} {index}");
@@ -72,7 +72,7 @@ fn a_lost_entry_elects_a_leader_without_what_was_committed() {
 fn honest_disk_violates_no_invariant_in_the_same_scenario() {
     for at in ["20ms", "1s"] {
         let (world, trace) = run(&between_two_majorities(at, "0"));
-        assert_eq!(world.broken(), None);
+        assert_eq!(world.violation(), None);
         assert!(!trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { .. })));
     }
 }
@@ -96,7 +96,7 @@ until: 20s
     };
     let mut violated = BTreeSet::new();
     for seed in 0..60 {
-        assert_eq!(run(&scenario(seed, "")).0.broken(), None, "seed {seed}");
+        assert_eq!(run(&scenario(seed, "")).0.violation(), None, "seed {seed}");
         let (world, _) = run(&scenario(seed, ", lying_disk: 2"));
         violated.extend(world.view().broken.map(|violation| violation.invariant));
     }

@@ -29,7 +29,7 @@ fn starts(trace: &Trace) -> Vec<(u64, u32)> {
 }
 
 /// Returns a scenario with two classes of different task length, both with misleading estimates.
-/*>>two_class_scenario*/ fn mixed(policies: &str) -> String {
+fn two_class_scenario(policies: &str) -> String {
     format!(
         "version: 1
 seed: 9
@@ -47,7 +47,7 @@ workload:
 fn round_robin_is_unaffected_by_the_predictor() {
     let fingerprint = |predict: &str| {
         let mut fingerprint = Fingerprint::default();
-        world(&mixed(&format!("queue: {{round_robin: {{quantum: 1s}}}}, predict: {predict}")))
+        world(&two_class_scenario(&format!("queue: {{round_robin: {{quantum: 1s}}}}, predict: {predict}")))
             .run(Time::NEVER, &mut fingerprint);
         fingerprint.to_string()
     };
@@ -60,7 +60,8 @@ fn round_robin_is_unaffected_by_the_predictor() {
 fn every_task_does_its_true_work_whatever_was_predicted() {
     for entry in Predict::TABLE {
         for queue in ["sjf", "srtf", "least_laxity", "{wspt: {preemptive: true}}", "lpt"] {
-            let (view, trace) = run(&mixed(&format!("binding: late, queue: {queue}, predict: {}", entry.key)));
+            let (view, trace) =
+                run(&two_class_scenario(&format!("binding: late, queue: {queue}, predict: {}", entry.key)));
             assert_eq!(view.tally.completed, 260);
             let mut work = vec![0; 260];
             let mut left = vec![None; 260];
@@ -140,13 +141,13 @@ fn predictors_survive_policy_switches_and_leader_changes() {
     for entry in Predict::TABLE {
         let script =
             format!("script:\n  - {{at: 20s, set_predict: {}}}\n  - {{at: 60s, set_predict: exact}}\n", entry.key);
-        let (view, _) = run(&(mixed("queue: sjf, predict: percentile")
+        let (view, _) = run(&(two_class_scenario("queue: sjf, predict: percentile")
             + &script.replace("set_predict: percentile", "set_predict: {percentile: {percent: 50}}")));
         assert_eq!(view.tally.completed, 260, "{}", entry.key);
         let control = "control: {raft: {nodes: 3}}\n";
         let policies =
             format!("binding: late, queue: sjf, predict: {}, detect: {{heartbeat: 500ms, timeout: 2s}}", entry.key);
-        let text = mixed(&policies).replace("nodes: [", &format!("{control}nodes: ["))
+        let text = two_class_scenario(&policies).replace("nodes: [", &format!("{control}nodes: ["))
             + "script:\n  - {at: 30s, crash: leader}\n";
         let (view, _) = run(&text);
         assert_eq!(view.tally.completed, 260, "{}", entry.key);
@@ -159,7 +160,7 @@ fn cloned_world_continues_like_the_original() {
         .map(|algorithm| format!("balance: {{bandit: {{algorithm: {algorithm}}}}}"));
     let predictors = Predict::TABLE.iter().map(|entry| format!("queue: sjf, balance: greedy, predict: {}", entry.key));
     for policies in predictors.chain(bandits) {
-        let mut original = world(&mixed(&policies));
+        let mut original = world(&two_class_scenario(&policies));
         original.run(Time(60_000_000), &mut ());
         let mut copy = original.clone();
         let [mut original_fingerprint, mut copy_fingerprint] = [Fingerprint::default(), Fingerprint::default()];

@@ -16,12 +16,12 @@ fn run(service: &str, until: u32) -> (World, Trace) {
     (world, trace)
 }
 
-/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
     trace.iter().filter(|event| predicate(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
 }
 
 fn starts(trace: &Trace) -> Vec<f64> {
-    times(trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }))
+    event_times(trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }))
 }
 
 fn delays(trace: &Trace) -> Vec<f64> {
@@ -84,8 +84,8 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
         200,
     );
     // Readiness is checked at 25 s and times out at 26 s. Liveness is checked at 30, 41 and 52 s, timing out 1 s later each time.
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [26.0]);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [53.0]);
+    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [26.0]);
+    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [53.0]);
     assert_eq!(starts(&trace), [0.0, 53.0], "at once the first time");
     assert_eq!(world.view().services[0].ready, 1);
 }
@@ -94,7 +94,7 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
 fn a_container_marked_as_unhealthy_goes_on_and_recovers() {
     let service = "start: 100s, health: {interval: 10s, retries: 3, unhealthy: mark}";
     let (world, trace) = run(service, 95);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [30.0]);
+    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnready { .. })), [30.0]);
     assert_eq!(world.view().containers[0].status, ContainerStatus::Unhealthy);
     assert_eq!(world.view().services[0].ready, 0);
     let (world, trace) = run(service, 200);
@@ -132,7 +132,7 @@ fn job_backoff_limit_counts_failures_of_all_containers() {
     let job = "kind: job, replicas: 2, work: 10s, restart: {first: 0}, fails: {after: {fixed: 1s}}";
     for (limit, at) in [(0, 1.0), (1, 1.0), (2, 1.0), (3, 2.0), (4, 2.0)] {
         let (world, trace) = run(&format!("{job}, backoff_limit: {limit}"), 100);
-        assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ServiceFailed { .. })), [at], "{limit}");
+        assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ServiceFailed { .. })), [at], "{limit}");
         let view = world.view();
         assert!(view.services[0].gave_up, "{limit}: {:?}", view.containers);
         assert!(view.containers.is_empty(), "{limit}: {:?}", view.containers);

@@ -14,7 +14,7 @@ use switchyard_world::world::World;
 const SEEDS: u64 = 60;
 
 /// Returns one of `options` at random.
-/*>>choose*/ fn one<'t>(rng: &mut Rng, options: &[&'t str]) -> &'t str {
+fn choose<'t>(rng: &mut Rng, options: &[&'t str]) -> &'t str {
     options[rng.below(options.len() as u64) as usize]
 }
 
@@ -28,36 +28,36 @@ fn scenario(seed: u64) -> String {
     text += "policies: {detect: {heartbeat: 2s, timeout: 9s}}\nnodes:\n";
     let nodes = 2 + rng.below(4);
     for _ in 0..nodes {
-        let limit = one(rng, &["", ", containers: 4", ", extended: {gpu: 2}"]);
-        let labels_or_taints = one(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
+        let limit = choose(rng, &["", ", containers: 4", ", extended: {gpu: 2}"]);
+        let labels_or_taints = choose(rng, &["", "", ", labels: {zone: a}", ", taints: [{key: dedicated}]"]);
         writeln!(text, "- {{cpu: {}{limit}{labels_or_taints}}}", 2 + rng.below(4)).unwrap();
     }
     text += "services:\n";
     let services = 1 + rng.below(4);
     for number in 0..services {
-        let kind = one(
+        let kind = choose(
             rng,
             &["", "", "", "kind: daemon, ", "kind: job, work: 20s, ", "kind: job, work: 9s, backoff_limit: 3, "],
         );
         let count = if kind.contains("daemon") { String::new() } else { format!("replicas: {}, ", 1 + rng.below(5)) };
         let check = "{delay: 1s, interval: 3s, timeout: 1s, retries: 2}";
-        let checks = one(
+        let checks = choose(
             rng,
             &["", "readiness: ?, ", "liveness: ?, readiness: ?, ", "startup: ?, liveness: ?, ", "health: ?, "],
         );
         let parts = [
-            one(rng, &["", "start: 2s, ", "stop: 3s, "]),
-            one(rng, &["", "restart: {first: 0}, ", "restart: {backoff: 100ms, max: 1m, reset: 10s}, "]),
-            one(
+            choose(rng, &["", "start: 2s, ", "stop: 3s, "]),
+            choose(rng, &["", "restart: {first: 0}, ", "restart: {backoff: 100ms, max: 1m, reset: 10s}, "]),
+            choose(
                 rng,
                 &["", "", "fails: {after: {exponential: {mean: 60s}}}, ", "fails: {after: {fixed: 30s}, how: hang}, "],
             ),
-            one(rng, &["", "eviction_delay: 30s, ", "eviction_delay: never, "]),
-            one(rng, &["", "budget: {min_available: 1}, ", "budget: {max_unavailable: 1}, "]),
-            one(rng, &["", "priority: 5, ", "priority: 5, preempts: false, "]),
-            one(rng, &["", "tolerations: [{operator: exists}], ", "spread: [{unsatisfied: schedule_anyway}], "]),
-            one(rng, &["", "placed_on: [w1], ", "update: {surge: 0, unavailable: 1}, "]),
-            one(rng, &["requests: {cpu: 0.5}", "requests: {cpu: 1}", "requests: {extended: {gpu: 1}}"]),
+            choose(rng, &["", "eviction_delay: 30s, ", "eviction_delay: never, "]),
+            choose(rng, &["", "budget: {min_available: 1}, ", "budget: {max_unavailable: 1}, "]),
+            choose(rng, &["", "priority: 5, ", "priority: 5, preempts: false, "]),
+            choose(rng, &["", "tolerations: [{operator: exists}], ", "spread: [{unsatisfied: schedule_anyway}], "]),
+            choose(rng, &["", "placed_on: [w1], ", "update: {surge: 0, unavailable: 1}, "]),
+            choose(rng, &["requests: {cpu: 0.5}", "requests: {cpu: 1}", "requests: {extended: {gpu: 1}}"]),
         ];
         let checks = checks.replace('?', check);
         writeln!(text, "- {{name: s{number}, {kind}{count}{checks}{}}}", parts.concat()).unwrap();
@@ -87,25 +87,25 @@ fn scenario(seed: u64) -> String {
 /// The nodes on which each container runs and its number of completions, reconstructed from events.
 #[derive(Default)]
 struct Runs {
-    /*>>nodes*/ on: BTreeMap<ContainerId, BTreeSet<NodeId>>,
+    nodes: BTreeMap<ContainerId, BTreeSet<NodeId>>,
     completed: BTreeMap<ContainerId, u32>,
 }
 
 impl Runs {
-    /*>>record*/ fn hear(&mut self, event: &Event) {
+    fn record(&mut self, event: &Event) {
         match event.kind {
             EventKind::ContainerStarted { container, node, .. } => {
-                let nodes = self.on.entry(container).or_default();
+                let nodes = self.nodes.entry(container).or_default();
                 nodes.insert(node);
                 assert_eq!(nodes.len(), 1, "{container:?} runs on {nodes:?}");
             }
             EventKind::ContainerExited { container, node, exit } => {
                 // The container may exit without having started.
-                self.on.entry(container).or_default().remove(&node);
+                self.nodes.entry(container).or_default().remove(&node);
                 *self.completed.entry(container).or_default() += u32::from(exit == Exit::Completed);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.on.values_mut().for_each(|nodes| nodes.retain(|other| *other != node));
+                self.nodes.values_mut().for_each(|nodes| nodes.retain(|other| *other != node));
             }
             _ => {}
         }
@@ -115,16 +115,22 @@ impl Runs {
 fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
         assert!(worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity), "{}", worker.name);
-        let hosted: Vec<_> =
-            view.containers.iter().filter(|container| container.node == Some(NodeId(index as u16)) && !container.status.is_over()).collect();
+        let hosted: Vec<_> = view
+            .containers
+            .iter()
+            .filter(|container| container.node == Some(NodeId(index as u16)) && !container.status.is_over())
+            .collect();
         if let Some(spec) = scenario.nodes.get(index) {
             assert!(hosted.len() <= spec.containers.unwrap_or(u32::MAX) as usize, "{}", worker.name);
-            let gpus =
-                hosted.iter().filter(|container| !scenario.services[container.service.index()].requests.extended.is_empty()).count();
+            let gpus = hosted
+                .iter()
+                .filter(|container| !scenario.services[container.service.index()].requests.extended.is_empty())
+                .count();
             assert!(gpus as u64 <= spec.extended.get("gpu").copied().unwrap_or(0), "{}", worker.name);
         }
         for service in scenario.services.iter().filter(|service| service.kind == ServiceKind::Daemon) {
-            let daemons = hosted.iter().filter(|container| scenario.services[container.service.index()].name == service.name);
+            let daemons =
+                hosted.iter().filter(|container| scenario.services[container.service.index()].name == service.name);
             assert!(daemons.count() <= 1, "{} on {}", service.name, worker.name);
         }
     }
@@ -160,14 +166,14 @@ fn invariants_hold_at_every_step() {
             let mut runs = Runs::default();
             let mut next = world.next_seq();
             for container in world.view().containers.iter().filter(|container| container.node.is_some()) {
-                runs.on.entry(container.id).or_default().extend(container.node);
+                runs.nodes.entry(container.id).or_default().extend(container.node);
             }
             let mut evicted = BTreeMap::new();
             while world.step(&mut trace) {
                 let mut new_events: Vec<_> = trace.iter().rev().take_while(|event| event.seq >= next).collect();
                 new_events.reverse();
                 next = world.next_seq();
-                new_events.iter().for_each(|event| runs.hear(event));
+                new_events.iter().for_each(|event| runs.record(event));
                 if new_events.iter().any(|event| event.kind.container().is_some()) {
                     check(&scenario, &world.view(), &mut evicted);
                 }
@@ -181,7 +187,8 @@ fn invariants_hold_at_every_step() {
         completed += done;
         moved += view.container_tally.displaced;
         evictions += view.container_tally.evicted;
-        daemons += view.services.iter().filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0).count();
+        daemons +=
+            view.services.iter().filter(|service| service.kind == ServiceKind::Daemon && service.ready > 0).count();
     }
     assert!(completed > 50, "{completed} {moved} {evictions} {daemons}");
     assert!(moved > 50, "{completed} {moved} {evictions} {daemons}");

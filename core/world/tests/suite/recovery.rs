@@ -19,7 +19,7 @@ fn parse(text: &str) -> Scenario {
 fn run_into(text: &str, sink: &mut impl Sink) -> World {
     let mut world = World::new(&parse(text)).unwrap();
     world.run(Time::NEVER, sink);
-    assert_eq!(world.broken(), None, "{text}");
+    assert_eq!(world.violation(), None, "{text}");
     world
 }
 
@@ -36,7 +36,7 @@ fn longest_outage(text: &str) -> f64 {
 }
 
 /// Returns the scenario with another protocol and the same parameters.
-/*>>with_protocol*/ fn under(protocol: &str, text: &str) -> String {
+fn with_protocol(protocol: &str, text: &str) -> String {
     let (before, rest) = text.split_once("control: {").unwrap();
     format!("{before}control: {{{protocol}:{}", rest.split_once(':').unwrap().1)
 }
@@ -87,7 +87,7 @@ fn a_primary_that_serves_without_a_committed_write_violates_safety() {
     );
     let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
-    assert_eq!(world.broken().unwrap().invariant, Invariant::LeaderCompleteness);
+    assert_eq!(world.violation().unwrap().invariant, Invariant::LeaderCompleteness);
 }
 
 #[test]
@@ -110,7 +110,8 @@ fn a_failover_under_compare_takes_the_earlier_of_two_fresh_timeouts() {
 fn a_leader_sends_while_it_writes() {
     // A round trip takes 60 ms and a write 40 ms. Paxos has two phases, and its promise is durable before its Prepare leaves.
     for (protocol, expected) in [("raft", 0.1), ("multi_paxos", 0.1), ("zab", 0.1), ("vr", 0.1), ("paxos", 0.24)] {
-        let text = under(protocol, include_str!("recovery/slow-disks.yaml")).replace("vr: {", "vr: {disk: true, ");
+        let text =
+            with_protocol(protocol, include_str!("recovery/slow-disks.yaml")).replace("vr: {", "vr: {disk: true, ");
         let latency = run(&text).progress().write_latency.unwrap().p50;
         assert!((latency - expected).abs() < 0.002, "{protocol}: {latency}");
     }
@@ -134,7 +135,7 @@ fn entry_is_not_applied_before_its_write_is_durable() {
 #[test]
 fn a_busy_disk_deposes_no_leader() {
     for protocol in MAJORITY_PROTOCOLS.into_iter().chain(["primary_backup"]) {
-        let text = under(protocol, include_str!("recovery/pings-behind-the-disk.yaml"));
+        let text = with_protocol(protocol, include_str!("recovery/pings-behind-the-disk.yaml"));
         let text = text.replace("sync:", "snapshot_entries: 20, sync:") + "script: [{at: 0s, timeout: n1}]";
         // A primary serves alone in the first view, and with its backup in the second.
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
@@ -144,7 +145,7 @@ fn a_busy_disk_deposes_no_leader() {
 
 #[test]
 fn a_busy_disk_causes_no_extra_snapshots() {
-    let text = under("zab", include_str!("recovery/pings-behind-the-disk.yaml"))
+    let text = with_protocol("zab", include_str!("recovery/pings-behind-the-disk.yaml"))
         .replace("sync:", "snapshot_entries: 500, sync:");
     let snapshots =
         count_events(&text, |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"));
@@ -187,7 +188,7 @@ fn an_assignment_that_a_failed_transfer_delays_behind_the_disk_is_retried() {
 
 #[test]
 fn a_change_of_the_members_on_a_busy_disk_deposes_no_leader() {
-    let text = under("raft", include_str!("recovery/pings-behind-the-disk.yaml"))
+    let text = with_protocol("raft", include_str!("recovery/pings-behind-the-disk.yaml"))
         + "script: [{at: 0s, timeout: n1}, {at: 5s, set_replicas: {voters: [n1, n2, n3, n4], way: joint}}]";
     let view = view(&text);
     assert_eq!(view.control[0].replica.membership.voters.len(), 4);
@@ -202,7 +203,7 @@ fn a_candidate_that_cannot_win_does_not_prevent_an_election() {
 #[test]
 fn a_distant_candidate_does_not_prevent_an_election() {
     for protocol in MAJORITY_PROTOCOLS {
-        let tally = view(&under(protocol, include_str!("recovery/far-candidate.yaml"))).control_tally;
+        let tally = view(&with_protocol(protocol, include_str!("recovery/far-candidate.yaml"))).control_tally;
         assert!(tally.leaderless_us < 3_000_000, "{protocol}: {tally:?}");
     }
 }
@@ -238,7 +239,7 @@ fn a_late_ping_does_not_remove_a_backup() {
 #[test]
 fn sessions_that_evict_each_other_still_complete_their_tasks() {
     for protocol in MAJORITY_PROTOCOLS {
-        let view = view(&under(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
+        let view = view(&with_protocol(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
         assert_eq!(view.tally.completed, 3, "{protocol}");
     }
 }
@@ -250,8 +251,8 @@ fn a_congested_paxos_gives_repeated_commands_no_entry() {
 
 #[test]
 fn a_worker_returns_to_the_leader_before_it_is_declared_dead() {
-    let cut_off =
-        MAJORITY_PROTOCOLS.map(|protocol| under(protocol, include_str!("recovery/worker-stays-with-follower.yaml")));
+    let cut_off = MAJORITY_PROTOCOLS
+        .map(|protocol| with_protocol(protocol, include_str!("recovery/worker-stays-with-follower.yaml")));
     let others = [
         include_str!("recovery/worker-stays-with-removed-member.yaml"),
         include_str!("recovery/worker-stays-with-old-primary.yaml"),

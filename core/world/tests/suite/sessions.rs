@@ -15,7 +15,7 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/*>>scenario*/ fn load(control: &str, script: &str) -> String {
+fn scenario(control: &str, script: &str) -> String {
     format!(
         "version: 1
 control: {{raft: {{nodes: 3{control}}}}}
@@ -52,9 +52,9 @@ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
 /// The leader's answers are lost, so the gateway keeps repeating its requests.
 #[test]
 fn repeated_submission_gets_the_original_answer() {
-    let (world, trace) = run(&load("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
+    let (world, trace) = run(&scenario("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
     assert_eq!(world.tally().completed, 70);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
     let (times, repeats) = recorded(&trace);
     assert!(times.len() == 70, "{times:?}");
     assert!(times.values().all(|times| *times == 1), "{times:?}");
@@ -73,9 +73,9 @@ fn repeated_submission_gets_the_original_answer() {
 #[test]
 fn the_next_leader_knows_what_the_last_one_answered() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
-    let (world, trace) = run(&load(", snapshot_entries: 20", script));
+    let (world, trace) = run(&scenario(", snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
     let (times, repeats) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let by_another = trace.iter().filter(|event| {
@@ -90,9 +90,9 @@ fn the_next_leader_knows_what_the_last_one_answered() {
 #[test]
 fn clients_whose_session_was_closed_open_another() {
     let script = "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 1300ms, crash: n1}\n  - {at: 5s, restart: n1}\n";
-    let (world, trace) = run(&load(", sessions: 1, snapshot_entries: 20", script));
+    let (world, trace) = run(&scenario(", sessions: 1, snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
     let (times, _) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let opened = trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
@@ -107,7 +107,7 @@ fn clients_whose_session_was_closed_open_another() {
 /// A run without faults has no repeated requests and no session events.
 #[test]
 fn without_faults_no_session_is_opened_and_nothing_repeated() {
-    let (world, trace) = run(&load("", ""));
+    let (world, trace) = run(&scenario("", ""));
     assert!(recorded(&trace).1.is_empty());
     assert!(!trace.iter().any(|event| matches!(event.kind, EventKind::SessionOpened { .. })));
     assert_eq!(world.view().control[0].sessions, 2);
@@ -136,5 +136,5 @@ script:
     assert!(stopped.at > Time(5_000_000), "{}", stopped.at);
     assert!(stopped.at < Time(6_000_000), "{}", stopped.at);
     assert_eq!(world.tally().completed, 2);
-    assert_eq!(world.broken(), None);
+    assert_eq!(world.violation(), None);
 }

@@ -12,35 +12,35 @@ const PACKET: usize = 4_096;
 
 /// A network link whose bandwidth all connections share.
 #[derive(Clone, Copy)]
-/*>>SlowLink*/ pub struct Line {
+pub struct SlowLink {
     pub megabits: f64,
     /// The delay added once per request, as on a keep-alive connection.
     pub round_trip: Duration,
 }
 
-impl Line {
+impl SlowLink {
     /// Starts a proxy for `server` that runs until the program ends, and returns its URL.
-    /*>>start_proxy*/ pub fn before(self, server: SocketAddr) -> Result<String> {
+    pub fn start_proxy(self, server: SocketAddr) -> Result<String> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let address = format!("http://{}/", listener.local_addr()?);
         let free_at = Arc::new(Mutex::new(Instant::now()));
         thread::spawn(move || {
             for browser in listener.incoming().flatten() {
                 let free_at = Arc::clone(&free_at);
-                thread::spawn(move || self.carry(browser, server, &free_at));
+                thread::spawn(move || self.forward(browser, server, &free_at));
             }
         });
         Ok(address)
     }
 
     /// Forwards one connection. `free_at` is the time when the link will have sent all queued data.
-    /*>>forward*/ fn carry(self, mut browser: TcpStream, server: SocketAddr, free_at: &Mutex<Instant>) -> io::Result<()> {
+    fn forward(self, mut browser: TcpStream, server: SocketAddr, free_at: &Mutex<Instant>) -> io::Result<()> {
         let mut packet = [0; PACKET];
         let mut server = TcpStream::connect(server)?;
         let from_browser = browser.try_clone()?;
         let to_server = server.try_clone()?;
         browser.set_nodelay(true)?;
-        thread::spawn(move || self.carry_requests(from_browser, to_server));
+        thread::spawn(move || self.forward_requests(from_browser, to_server));
         let mut sent = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free_at = free_at.lock().expect("no holder panics");
@@ -54,7 +54,7 @@ impl Line {
         browser.shutdown(Shutdown::Both)
     }
 
-    /*>>forward_requests*/ fn carry_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
+    fn forward_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
         let mut packet = [0; PACKET];
         while let Ok(length @ 1..) = browser.read(&mut packet) {
             thread::sleep(self.round_trip);

@@ -1,8 +1,8 @@
 //! Measures page loads over a slow link with gzipped files: the time until the headline and the static preview ("still") are painted, the time until the program runs, and the longest browser task while a key is pressed twice a second. The first visit has an empty cache, and a second visit follows it.
 
 use crate::harness::{Page, copy_under, root, visit_at};
-use crate::line::Line;
-use crate::{aim, share_of};
+use crate::line::SlowLink;
+use crate::{quantile, report_target};
 use anyhow::{Context, Result};
 use serde::Deserialize;
 use std::fs;
@@ -14,12 +14,12 @@ use xtask::{files::files, server::Server, site};
 const ROUNDS: usize = 3;
 const PAGES: [&str; 3] = ["play/", "play/#metastable", "learn/en/queues.html"];
 /// The simulated links, each with the time in milliseconds within which a first visit must be running.
-/*>>LINKS*/ const LINES: [(Line, f64); 2] = [
-    (Line { megabits: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
-    (Line { megabits: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
+const LINKS: [(SlowLink, f64); 2] = [
+    (SlowLink { megabits: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
+    (SlowLink { megabits: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
 ];
 const STILL_MS_MAX: f64 = 1_500.0;
-/*>>REVISIT_MS_MAX*/ const AGAIN_MS_MAX: f64 = 1_000.0;
+const REVISIT_MS_MAX: f64 = 1_000.0;
 const TASK_MS_MAX: f64 = 300.0;
 
 /// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and `task` is the length of the longest task.
@@ -31,21 +31,21 @@ struct Visit {
 }
 
 /// Runs the measurements and returns whether all targets are met.
-/*>>measure_slow_links*/ pub async fn slow_lines() -> Result<bool> {
+pub async fn measure_slow_links() -> Result<bool> {
     let folder = copy_under(&site::dist(&root()?), "load", "")?;
     for file in files(&folder)? {
         fs::write(file.with_added_extension("gz"), gzipped(&fs::read(&file)?, Compression::default())?)?;
     }
-    let server = Server::hosting(&folder, 0)?;
+    let server = Server::static_host(&folder, 0)?;
     let socket = *url::Url::parse(&server.address())?.socket_addrs(|| None)?.first().context("it has an address")?;
     let mut all_met = true;
-    for ((link, running_ms_max), path) in LINES.iter().flat_map(|link| PAGES.map(|path| (link, path))) {
+    for ((link, running_ms_max), path) in LINKS.iter().flat_map(|link| PAGES.map(|path| (link, path))) {
         let mut rows = Vec::new();
         for _ in 0..ROUNDS {
-            visit_at("load", link.before(socket)?, async |page| {
-                page.as_a_newcomer().await?;
-                page.size(1366, 650).await?;
-                page.before_pages(include_str!("load.js")).await?;
+            visit_at("load", link.start_proxy(socket)?, async |page| {
+                page.simulate_first_visit().await?;
+                page.set_viewport(1366, 650).await?;
+                page.add_init_script(include_str!("load.js")).await?;
                 let first = visit(page, path).await?;
                 let revisit = visit(page, path).await?;
                 rows.push([first.still, first.running, revisit.running, first.task.max(revisit.task)]);
@@ -57,13 +57,14 @@ struct Visit {
         let aims = [
             ("headline and still", STILL_MS_MAX),
             ("running", *running_ms_max),
-            ("running on the second visit", AGAIN_MS_MAX),
+            ("running on the second visit", REVISIT_MS_MAX),
             ("the longest task", TASK_MS_MAX),
         ];
         for (index, (label, max)) in aims.into_iter().enumerate() {
             let mut times: Vec<_> = rows.iter().map(|row| row[index]).collect();
-            let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| share_of(&mut times, q));
-            all_met &= aim(median <= max, &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"));
+            let [min, median, worst] = [0.0, 0.5, 1.0].map(|q| quantile(&mut times, q));
+            all_met &=
+                report_target(median <= max, &format!("{label} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"));
         }
     }
     Ok(all_met)
@@ -71,9 +72,9 @@ struct Visit {
 
 async fn visit(page: &Page, path: &str) -> Result<Visit> {
     page.load(path).await?;
-    page.ask::<()>("return window.running", Vec::new()).await?;
-    page.ask::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;
+    page.evaluate::<()>("return window.running", Vec::new()).await?;
+    page.evaluate::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;
     // Let the key presses continue, and give the service worker time to cache the page.
     sleep(Duration::from_secs(3)).await;
-    page.ask("return window.visit", Vec::new()).await
+    page.evaluate("return window.visit", Vec::new()).await
 }

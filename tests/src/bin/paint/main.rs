@@ -20,7 +20,7 @@ use tokio::time::sleep;
 /// The number of alternations between the page and the baseline script.
 const ROUNDS: usize = 5;
 /// The length of one measurement, which starts after `SETTLE`.
-/*>>MEASUREMENT_TIME*/ const TURN: Duration = Duration::from_millis(2_500);
+const MEASUREMENT_TIME: Duration = Duration::from_millis(2_500);
 const SETTLE: Duration = Duration::from_millis(800);
 /// The size of the drawing area in the window that the tests use.
 const STAGE: (u32, u32) = (960, 560);
@@ -29,12 +29,12 @@ const RATIO_MAX: f64 = 1.3;
 /// The minimum frame rate: 60 per second, minus the frames that a browser drops anyway.
 const FRAMES_MIN: f64 = 57.0;
 /// The number of seeks with each panel open.
-/*>>SEEKS*/ const PLACES: usize = 20;
+const SEEKS: usize = 20;
 const SEEK_MS_MAX: f64 = 100.0;
 const MB_MAX: f64 = 200.0;
 
 /// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in flight for about a fifth of that time.
-/*>>large_cluster*/ fn crowd(workers: u32) -> Result<Scenario> {
+fn large_cluster(workers: u32) -> Result<Scenario> {
     let rate = workers / 40;
     let text = format!(
         "version: 1
@@ -63,65 +63,65 @@ struct Frames {
     median_ms: f64,
     p95_ms: f64,
     mean_ms: f64,
-    /*>>per_second*/ a_second: f64,
+    per_second: f64,
 }
 
 impl Frames {
-    /*>>from_samples*/ fn of(frames: &[(f64, f64)]) -> Result<Self> {
+    fn from_samples(frames: &[(f64, f64)]) -> Result<Self> {
         ensure!(frames.len() > 20, "there were {} frames", frames.len());
         let mut script: Vec<_> = frames.iter().map(|frame| frame.1).collect();
         let mean_ms = script.iter().sum::<f64>() / script.len() as f64;
         let seconds = (frames[frames.len() - 1].0 - frames[0].0) / 1e3;
-        let median_ms = share_of(&mut script, 0.5);
-        let p95_ms = share_of(&mut script, 0.95);
-        Ok(Self { median_ms, p95_ms, mean_ms, a_second: (frames.len() - 1) as f64 / seconds })
+        let median_ms = quantile(&mut script, 0.5);
+        let p95_ms = quantile(&mut script, 0.95);
+        Ok(Self { median_ms, p95_ms, mean_ms, per_second: (frames.len() - 1) as f64 / seconds })
     }
 
     fn describe(&self) -> String {
-        let Self { median_ms, p95_ms, mean_ms, a_second: per_second } = self;
+        let Self { median_ms, p95_ms, mean_ms, per_second } = self;
         format!("{median_ms:6.2} ms {p95_ms:6.2} ms {mean_ms:6.2} ms {per_second:6.1}")
     }
 }
 
 /// Sorts `values` and returns their `q`-quantile.
-/*>>quantile*/ fn share_of(values: &mut [f64], q: f64) -> f64 {
+fn quantile(values: &mut [f64], q: f64) -> f64 {
     values.sort_by(f64::total_cmp);
     values[((values.len() - 1) as f64 * q).round() as usize]
 }
 
 fn median(values: impl Iterator<Item = f64>) -> f64 {
-    share_of(&mut values.collect::<Vec<_>>(), 0.5)
+    quantile(&mut values.collect::<Vec<_>>(), 0.5)
 }
 
 /// Measures the frames of a page that is already loaded and animating.
-/*>>measure_frames*/ async fn turn(page: &Page) -> Result<Frames> {
+async fn measure_frames(page: &Page) -> Result<Frames> {
     sleep(SETTLE).await;
     page.client.execute("meter.frames = []", vec![]).await?;
-    sleep(TURN).await;
-    let frames: Vec<(f64, f64)> = page.ask("return meter.frames", vec![]).await?;
-    Frames::of(&frames)
+    sleep(MEASUREMENT_TIME).await;
+    let frames: Vec<(f64, f64)> = page.evaluate("return meter.frames", vec![]).await?;
+    Frames::from_samples(&frames)
 }
 
 /// Measures the real page at a tenth of real time, as a user who watches single messages would run it.
-/*>>measure_page*/ async fn ours(page: &Page, fragment: &str) -> Result<Frames> {
+async fn measure_page(page: &Page, fragment: &str) -> Result<Frames> {
     page.open(fragment).await?;
     page.set_speed("-", "1/10×").await?;
     page.play(true).await?;
-    turn(page).await
+    measure_frames(page).await
 }
 
 /// Measures the baseline script.
-/*>>measure_baseline*/ async fn plain(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
+async fn measure_baseline(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
     page.client.goto("about:blank").await?;
     let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(STAGE.0), json!(STAGE.1)];
     page.client.execute(include_str!("plain.js"), arguments).await?;
-    turn(page).await
+    measure_frames(page).await
 }
 
 /// Measures the page and the baseline alternately, and returns whether the target is met.
 async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let at = Time(5_000_000);
-    let scenario = crowd(workers)?;
+    let scenario = large_cluster(workers)?;
     let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow::anyhow!("{problem}"))?;
     session.seek(at);
     let messages = session.world().messages().count();
@@ -130,7 +130,7 @@ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     println!("{:24}    median       p95      mean  frames", "");
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
-        let pair = (ours(page, &fragment).await?, plain(page, kind, workers, messages).await?);
+        let pair = (measure_page(page, &fragment).await?, measure_baseline(page, kind, workers, messages).await?);
         println!("  the page              {}\n  plain JS, {kind:12}  {}", pair.0.describe(), pair.1.describe());
         rounds.push(pair);
     }
@@ -138,17 +138,17 @@ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let (min, max) =
         ratios.iter().fold((f64::MAX, 0.0), |(min, max): (f64, f64), ratio| (min.min(*ratio), max.max(*ratio)));
     let ratio = median(ratios.into_iter());
-    let frame_rate = median(rounds.iter().map(|round| round.0.a_second));
+    let frame_rate = median(rounds.iter().map(|round| round.0.per_second));
     println!(
         "  the page over plain JS {kind}: {ratio:.2} ({min:.2} to {max:.2}); it holds {frame_rate:.1} frames a second"
     );
     Ok(match kind {
-        "svg" => aim(ratio <= RATIO_MAX, &format!("at most {RATIO_MAX} times plain SVG")),
-        _ => aim(frame_rate >= FRAMES_MIN, "60 frames a second"),
+        "svg" => report_target(ratio <= RATIO_MAX, &format!("at most {RATIO_MAX} times plain SVG")),
+        _ => report_target(frame_rate >= FRAMES_MIN, "60 frames a second"),
     })
 }
 
-/*>>report_target*/ fn aim(met: bool, label: &str) -> bool {
+fn report_target(met: bool, label: &str) -> bool {
     println!("  aim: {label}: {}", if met { "met" } else { "MISSED" });
     met
 }
@@ -169,7 +169,7 @@ async fn seeking(page: &Page) -> Result<bool> {
     println!("\nan hour: from the press on the timeline to the painted moment, and how much of it is script");
     println!("  {:10} {:>9} {:>9} {:>9}   {:>9} {:>9}", "panel", "median", "p95", "longest", "script", "p95");
     let tabs: Vec<String> = page
-        .ask(
+        .evaluate(
             "return [...document.querySelectorAll('[role=tab][data-testid]')].map((tab) => tab.dataset.testid)",
             vec![],
         )
@@ -181,7 +181,7 @@ async fn seeking(page: &Page) -> Result<bool> {
         sleep(Duration::from_millis(300)).await;
         let mut totals = Vec::new();
         let mut script = Vec::new();
-        for _ in 0..PLACES {
+        for _ in 0..SEEKS {
             // Golden-ratio steps cover the timeline evenly.
             position = (position + 0.618_034) % 1.0;
             let answer = page.client.execute_async(include_str!("seek.js"), vec![json!(position)]).await?;
@@ -190,21 +190,21 @@ async fn seeking(page: &Page) -> Result<bool> {
             totals.push(seek.whole);
             script.push(seek.script);
         }
-        let [median, p95, longest] = [0.5, 0.95, 1.0].map(|q| share_of(&mut totals, q));
-        let [script, script_p95] = [0.5, 0.95].map(|q| share_of(&mut script, q));
+        let [median, p95, longest] = [0.5, 0.95, 1.0].map(|q| quantile(&mut totals, q));
+        let [script, script_p95] = [0.5, 0.95].map(|q| quantile(&mut script, q));
         let name = tab.trim_start_matches("tab-");
         println!("  {name:10} {median:6.1} ms {p95:6.1} ms {longest:6.1} ms   {script:6.1} ms {script_p95:6.1} ms");
         worst = worst.max(p95);
     }
-    let program: f64 = page.ask("return meter.memory.buffer.byteLength", vec![]).await?;
+    let program: f64 = page.evaluate("return meter.memory.buffer.byteLength", vec![]).await?;
     page.chromium("HeapProfiler.collectGarbage", json!({})).await?;
     let heap = page.chromium("Runtime.getHeapUsage", json!({})).await?;
     let script = heap["usedSize"].as_f64().context("a heap has a size")?;
     let [program, script] = [program, script].map(|bytes| bytes / 1e6);
     println!("  memory: {program:.0} MB the program's, {script:.0} MB the script's");
     let met = [
-        aim(worst <= SEEK_MS_MAX, &format!("anywhere within {SEEK_MS_MAX} ms, 95 of 100 times")),
-        aim(program + script <= MB_MAX, &format!("an hour within {MB_MAX} MB")),
+        report_target(worst <= SEEK_MS_MAX, &format!("anywhere within {SEEK_MS_MAX} ms, 95 of 100 times")),
+        report_target(program + script <= MB_MAX, &format!("an hour within {MB_MAX} MB")),
     ];
     Ok(met == [true; 2])
 }
@@ -212,7 +212,7 @@ async fn seeking(page: &Page) -> Result<bool> {
 #[tokio::main]
 async fn main() -> Result<()> {
     harness::IS_BENCH.store(true, std::sync::atomic::Ordering::Relaxed);
-    let mut met = vec![load::slow_lines().await?];
+    let mut met = vec![load::measure_slow_links().await?];
     visit("paint", async |page| {
         let meter = json!({ "source": include_str!("meter.js") });
         page.chromium("Page.enable", Value::Object(Default::default())).await?;

@@ -1,8 +1,8 @@
 //! Conservation: no work, time or request comes from nothing or is lost.
 
-use super::draw::Draw;
+use super::draw::Setup;
 use super::record::{Record, Run, Task};
-use super::{Law, Verdict, at_most, close};
+use super::{Law, Verdict, check_at_most, check_close};
 use switchyard::ids::TaskId;
 
 pub const LAWS: [Law<Record>; 10] = [
@@ -19,40 +19,42 @@ pub const LAWS: [Law<Record>; 10] = [
 ];
 
 /// Checks that the runs between the start of one run and the end of a later one do no more work than `cpu` processors can. The starts are sampled.
-/*>>check_capacity*/ fn within(setup: &Draw, runs: &[&Run], cpu: f64) -> Verdict {
+fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
     for first in runs.iter().step_by(runs.len() / 40 + 1) {
         let mut work = 0.0;
         for run in runs.iter().filter(|run| run.start >= first.start) {
-            work += run.work * setup.width;
-            at_most("the work", work, (run.end - first.start) * cpu * setup.speed)?;
+            work += run.work * setup.task_cpu;
+            check_at_most("the work", work, (run.end - first.start) * cpu * setup.speed)?;
         }
     }
     Ok(true)
 }
 
-fn node_capacity(Record { draw: setup, events, view, .. }: &Record) -> Verdict {
+fn node_capacity(Record { setup, events, view, .. }: &Record) -> Verdict {
     for worker in &view.workers {
-        at_most("a utilisation", worker.utilisation, 1.0)?;
-        within(setup, &events.runs.iter().filter(|run| run.node == worker.id).collect::<Vec<_>>(), setup.cpu)?;
+        check_at_most("a utilisation", worker.utilisation, 1.0)?;
+        check_capacity(setup, &events.runs.iter().filter(|run| run.node == worker.id).collect::<Vec<_>>(), setup.cpu)?;
     }
     Ok(true)
 }
 
-fn container_limits(Record { draw: setup, events, .. }: &Record) -> Verdict {
-    let Some((service, limit)) = setup.service.as_ref().and_then(|service| Some((service, service.limit?))) else { return Ok(false) };
+fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
+    let Some((service, limit)) = setup.service.as_ref().and_then(|service| Some((service, service.limit?))) else {
+        return Ok(false);
+    };
     for run in &events.runs {
-        within(setup, &[run], limit)?;
+        check_capacity(setup, &[run], limit)?;
     }
     // A container that is scaled down, evicted or presumed lost finishes its requests while its replacement already runs.
     if service.max > service.replicas || !setup.detect.is_empty() || setup.script.contains("drain") {
         return Ok(false);
     }
-    within(setup, &events.runs.iter().collect::<Vec<_>>(), limit * service.replicas as f64)
+    check_capacity(setup, &events.runs.iter().collect::<Vec<_>>(), limit * service.replicas as f64)
 }
 
-fn start_up(Record { draw: setup, events, .. }: &Record) -> Verdict {
+fn start_up(Record { setup, events, .. }: &Record) -> Verdict {
     let first = events.tasks.iter().filter_map(|task| task.first_run).fold(f64::MAX, f64::min);
-    setup.service.as_ref().map_or(Ok(false), |service| at_most("the start-up time", service.start, first))
+    setup.service.as_ref().map_or(Ok(false), |service| check_at_most("the start-up time", service.start, first))
 }
 
 fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
@@ -61,65 +63,70 @@ fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
     }
     let tally = view.tally;
     let open = events.tasks.iter().filter(|task| task.end.is_none()).count();
-    close("open tasks", (tally.submitting + tally.waiting + tally.running) as f64, open as f64)?;
-    close("ended tasks", (tally.completed + tally.rejected) as f64, (events.tasks.len() - open) as f64)?;
+    check_close("open tasks", (tally.submitting + tally.waiting + tally.running) as f64, open as f64)?;
+    check_close("ended tasks", (tally.completed + tally.rejected) as f64, (events.tasks.len() - open) as f64)?;
     let Some(clients) = view.metrics.clients() else { return Ok(false) };
     let begun = events.requests_started as f64;
-let answered = events.requests_answered as f64;
-let failed = events.requests_failed as f64;
-    close("requests", clients.requests as f64, begun)?;
-    close("answers", clients.answered as f64, answered)?;
-    close("failures", clients.failures.iter().map(|count| count.requests as f64).sum(), failed)?;
-    close("open requests", clients.each.iter().map(|client| f64::from(client.open)).sum(), begun - answered - failed)?;
-    at_most("the answered share", answered / begun, clients.success)
+    let answered = events.requests_answered as f64;
+    let failed = events.requests_failed as f64;
+    check_close("requests", clients.requests as f64, begun)?;
+    check_close("answers", clients.answered as f64, answered)?;
+    check_close("failures", clients.failures.iter().map(|count| count.requests as f64).sum(), failed)?;
+    check_close(
+        "open requests",
+        clients.each.iter().map(|client| f64::from(client.open)).sum(),
+        begun - answered - failed,
+    )?;
+    check_at_most("the answered share", answered / begun, clients.success)
 }
 
 /// Checks the reported outage when all nodes fail permanently at 1 s and requests keep arriving.
-fn dead_service(Record { draw: setup, view, .. }: &Record) -> Verdict {
+fn dead_service(Record { setup, view, .. }: &Record) -> Verdict {
     if view.metrics.clients().is_none() {
         return Ok(false);
     }
     let fault = ["crash", "pause", "isolate"][setup.seed as usize % 3];
     let script = (1..=setup.nodes).map(|node| format!("{{at: 1s, {fault}: w{node}}},")).collect();
     let until = setup.tasks.last().map_or(0.0, |task| task.arrival.floor());
-    let view = Draw { script, until, ..setup.clone() }.run().view;
+    let view = Setup { script, until, ..setup.clone() }.run().view;
     let clients = view.metrics.clients().expect("it had some");
     // A request only counts as stalled in the second after the one in which it began.
     let judged = setup.tasks.iter().filter(|task| task.arrival < until - 1.0).count() as f64;
-    at_most("the success rate", clients.success, clients.answered as f64 / judged)?;
-    at_most("the time without an outage", until - clients.outage, 2.0)
+    check_at_most("the success rate", clients.success, clients.answered as f64 / judged)?;
+    check_at_most("the time without an outage", until - clients.outage, 2.0)
 }
 
-fn deadlines(Record { draw: setup, events, view, .. }: &Record) -> Verdict {
+fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
     let Some(deadline) = setup.deadline else { return Ok(false) };
-    let (rejected, others): (Vec<&Task>, _) = events.tasks.iter().partition(|task| task.end.is_some() && task.node.is_none());
+    let (rejected, others): (Vec<&Task>, _) =
+        events.tasks.iter().partition(|task| task.end.is_some() && task.node.is_none());
     let lateness = others.iter().map(|task| task.end.unwrap_or(setup.until + 1e-6) - task.arrival - deadline);
     let late: Vec<_> = lateness.filter(|lateness| *lateness > 1e-7).collect();
-    close("missed deadlines", view.metrics.missed as f64, (late.len() + rejected.len()) as f64)?;
-    close("the maximum lateness", view.metrics.all.max_lateness.max(0.0), late.into_iter().fold(0.0, f64::max))
+    check_close("missed deadlines", view.metrics.missed as f64, (late.len() + rejected.len()) as f64)?;
+    check_close("the maximum lateness", view.metrics.all.max_lateness.max(0.0), late.into_iter().fold(0.0, f64::max))
 }
 
-fn little(Record { draw: setup, events, view, world }: &Record) -> Verdict {
+fn little(Record { setup, events, view, world }: &Record) -> Verdict {
     let stays = events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
-    close("the time in the system", view.metrics.mean_in_system * setup.until, stays.sum())?;
+    check_close("the time in the system", view.metrics.mean_in_system * setup.until, stays.sum())?;
     let waits = (0..events.tasks.len() as u32).filter_map(|task| world.time_waited(TaskId(task)));
-    close("the time waited", view.metrics.mean_waiting * setup.until, waits.map(|wait| wait.as_secs_f64()).sum())
+    check_close("the time waited", view.metrics.mean_waiting * setup.until, waits.map(|wait| wait.as_secs_f64()).sum())
 }
 
 /// Returns whether every task ran at the speed of its node, and no work was lost.
-fn is_undisturbed(Record { draw: setup, view, .. }: &Record) -> bool {
+fn is_undisturbed(Record { setup, view, .. }: &Record) -> bool {
     setup.service.is_none() && setup.script.is_empty() && view.tally.running == 0 && view.tally.requeued == 0
 }
 
-fn utilisation(record @ Record { draw: setup, events, view, .. }: &Record) -> Verdict {
+fn utilisation(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
     if !is_undisturbed(record) {
         return Ok(false);
     }
     let busy = view.metrics.utilisation * setup.nodes as f64 * setup.cpu * setup.until;
-    close("the busy time", busy, events.runs.iter().map(|run| run.work * setup.width / setup.speed).sum())
+    check_close("the busy time", busy, events.runs.iter().map(|run| run.work * setup.task_cpu / setup.speed).sum())
 }
 
-fn parts_of_turnaround(record @ Record { draw: setup, events, view, .. }: &Record) -> Verdict {
+fn parts_of_turnaround(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
     if !is_undisturbed(record) || setup.queue == "processor_sharing" {
         return Ok(false);
     }
@@ -127,7 +134,7 @@ fn parts_of_turnaround(record @ Record { draw: setup, events, view, .. }: &Recor
     let busy =
         events.tasks.iter().filter(|task| task.node.is_some()).map(|task| task.work / setup.speed + io(task.work));
     let all = &view.metrics.all;
-    close("turnaround less waiting", (all.turnaround.mean - all.wait.mean) * all.tasks as f64, busy.sum())
+    check_close("turnaround less waiting", (all.turnaround.mean - all.wait.mean) * all.tasks as f64, busy.sum())
 }
 
 fn exported_waits(Record { events, view, world, .. }: &Record) -> Verdict {
@@ -136,5 +143,5 @@ fn exported_waits(Record { events, view, world, .. }: &Record) -> Verdict {
     let csv = String::from_utf8_lossy(&csv);
     let column = csv.split(',').position(|heading| heading == "wait").ok_or("no column of waits")?;
     let waits = csv.lines().filter_map(|row| row.split(',').nth(column)?.parse::<f64>().ok());
-    close("their sum", waits.sum(), view.metrics.all.wait.mean * view.metrics.all.tasks as f64)
+    check_close("their sum", waits.sum(), view.metrics.all.wait.mean * view.metrics.all.tasks as f64)
 }

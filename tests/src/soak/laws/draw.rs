@@ -19,7 +19,7 @@ const CONTAINER_FAULTS: &str = "||stop: 1s,|budget: {min_available: 1},|fails: {
     |fails: {after: {fixed: 3s}, how: hang, times: 1}, liveness: {interval: 1s},";
 
 #[derive(Clone)]
-/*>>Setup*/ pub struct Draw {
+pub struct Setup {
     pub seed: u64,
     /// The end of the run. All times in this module are in seconds.
     pub until: f64,
@@ -29,12 +29,12 @@ const CONTAINER_FAULTS: &str = "||stop: 1s,|budget: {min_available: 1},|fails: {
     /// The tasks of the class `main`, which are distributed round-robin over `sources` workload sources.
     pub tasks: Vec<Task>,
     pub sources: usize,
-    /*>>task_cpu*/ pub width: f64,
+    pub task_cpu: f64,
     /// Work between two I/Os, and the length of one.
     pub io: Option<[f64; 2]>,
     pub deadline: Option<f64>,
     pub service: Option<Service>,
-    /*>>is_late_binding*/ pub is_late: bool,
+    pub is_late_binding: bool,
     pub queue: &'static str,
     pub balance: &'static str,
     // The remaining fields are YAML fragments: entries of lists and mappings, with their separating commas.
@@ -70,7 +70,7 @@ fn number(rng: &mut Rng, choices: &'static str) -> f64 {
     one_of(rng, choices).parse().expect("the choices are numbers")
 }
 
-impl Draw {
+impl Setup {
     pub fn new(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, super::NAME);
         let nodes = 1 + rng.below(4);
@@ -102,10 +102,10 @@ impl Draw {
             speed: number(rng, "1|1|0.5|2"),
             tasks,
             sources: 1,
-            width: number(rng, "1|1|0.5"),
+            task_cpu: number(rng, "1|1|0.5"),
             io: (rng.below(4) == 0).then_some([0.25, 0.125]),
             deadline: (rng.below(2) == 0).then_some(1.5),
-            is_late: service.is_none() && rng.below(3) == 0,
+            is_late_binding: service.is_none() && rng.below(3) == 0,
             service,
             queue: if rng.below(4) == 0 { one_of(rng, QUEUES) } else { any_policy::<Queue>(rng) },
             balance: any_policy::<Balance>(rng),
@@ -139,7 +139,7 @@ impl Draw {
         let io = self.io.map(|[every, length]| format!("io: {{every: {every}s, length: {length}s}},"));
         let deadline = self.deadline.map(|deadline| format!("deadline: {deadline}s,"));
         let [io, deadline] = [io, deadline].map(Option::unwrap_or_default);
-        format!("{{class: main, cpu: {}, {io} {deadline} {} tasks: [{tasks}]}},", self.width, self.source_keys)
+        format!("{{class: main, cpu: {}, {io} {deadline} {} tasks: [{tasks}]}},", self.task_cpu, self.source_keys)
     }
 
     pub fn scenario(&self) -> Scenario {
@@ -147,7 +147,7 @@ impl Draw {
         let Self { sections, script, more_nodes, more_sources, .. } = self;
         let sources: String = (0..self.sources).map(|index| self.source(index)).collect();
         let service = self.service.as_ref().map(Service::sections).unwrap_or_default();
-        let binding = if self.is_late { "late" } else { "early" };
+        let binding = if self.is_late_binding { "late" } else { "early" };
         let text = format!(
             "{{version: 1, seed: {seed}, until: {until}s, {sections} {service} script: [{script}], \
              nodes: [{{count: {nodes}, cpu: {cpu}, speed: {speed}}}, {more_nodes}], workload: [{sources} {more_sources}], \

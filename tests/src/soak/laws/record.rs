@@ -1,6 +1,6 @@
 //! Reconstructs a run from its events, for comparison with the metrics that it reports.
 
-use super::draw::Draw;
+use super::draw::Setup;
 use switchyard::clock::Time;
 use switchyard::export::tasks::Table;
 use switchyard::ids::NodeId;
@@ -9,7 +9,7 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub struct Record {
-    /*>>setup*/ pub draw: Draw,
+    pub setup: Setup,
     pub world: World,
     pub view: View,
     pub events: Events,
@@ -24,8 +24,8 @@ pub struct Events {
     pub runs: Vec<Run>,
     running: Vec<Run>,
     pub requests_started: u64,
-pub requests_answered: u64,
-pub requests_failed: u64,
+    pub requests_answered: u64,
+    pub requests_failed: u64,
     pub table: Table,
 }
 
@@ -49,12 +49,12 @@ pub struct Run {
     pub work: f64,
 }
 
-impl Draw {
+impl Setup {
     pub fn run(&self) -> Record {
         let mut world = crate::soak::world(&self.scenario());
         let mut events = Events::default();
         assert!(world.run_some(Time::NEVER, 5_000_000, &mut events), "the run does not end");
-        Record { draw: self.clone(), view: world.view(), world, events }
+        Record { setup: self.clone(), view: world.view(), world, events }
     }
 }
 

@@ -1,10 +1,10 @@
 //! Relations between metrics that must hold for service tiers that call each other. They use a separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
 
-use super::{Law, Verdict, at_most, close};
+use super::{Law, Verdict, check_at_most, check_close};
 use crate::soak::{any_policy, one_of};
 use switchyard::balance::Balance;
 use switchyard::clock::Time;
-use switchyard::expect::figure;
+use switchyard::expect::metric_value;
 use switchyard::rng::Rng;
 use switchyard::scenario::RunConfig;
 use switchyard::view::View;
@@ -15,18 +15,20 @@ pub const LAWS: [Law<Tiers>; 11] = [
     ("the count of calls", count),
     ("the time of a held worker", held_time),
     ("a list of one call", |tiers| {
-        same(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"])
+        check_equivalent(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [{class: a, parallel: true}]}"])
     }),
     ("a call that is never made", |tiers| {
-        same(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"])
+        check_equivalent(tiers, ["{workload.0.calls: a}", "{workload.0.calls: [a, {class: b, probability: 0}]}"])
     }),
     ("one sample equal to a fixed time", |tiers| {
-        same(tiers, ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"])
+        check_equivalent(tiers, ["{workload.2.service: {fixed: 70ms}}", "{workload.2.service: {samples: [70ms]}}"])
     }),
-    ("endless patience", |tiers| same(tiers, ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"])),
-    ("a group equal to its nodes", |tiers| same(tiers, ["{}", "{workload.0.nodes: [web1, web2]}"])),
+    ("endless patience", |tiers| {
+        check_equivalent(tiers, ["{workload.0.patience: null}", "{workload.0.patience: {fixed: 1h}}"])
+    }),
+    ("a group equal to its nodes", |tiers| check_equivalent(tiers, ["{}", "{workload.0.nodes: [web1, web2]}"])),
     ("a region equal to its nodes", |tiers| {
-        same(tiers, ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"])
+        check_equivalent(tiers, ["{nodes.0.region: eu}", "{nodes.0.region: eu, workload.0.nodes: [eu]}"])
     }),
     ("a warm-up that changes no count", warm_up),
     ("a served tier equal to plain nodes", served),
@@ -37,7 +39,7 @@ const CALLS: &str =
 const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
     |{percentiles: {p50: 50ms, p99: 600ms}}";
 const QUEUES: &str = "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
-/*>>DISRUPTIONS*/ const TROUBLE: &str = "||{policies.client: {timeout: 400ms, cancel: true}, policies.retry: fixed}|{policies.queue_limit: 1}\
+const DISRUPTIONS: &str = "||{policies.client: {timeout: 400ms, cancel: true}, policies.retry: fixed}|{policies.queue_limit: 1}\
     |{policies.client: {deadline: 700ms, propagate: true}, policies.retry: hedge}|{errors: {rate: 0.2}, policies.retry: fixed}\
     |{workload.0.patience: {exponential: {mean: 200ms}}, workload.2.patience: {fixed: 30ms}}\
     |{script: [{at: 1s, pause: web}, {at: 2s, resume: web}]}|{script: [{at: 1s, set_queue: processor_sharing}, {at: 2s, set_queue: srtf}]}\
@@ -49,7 +51,7 @@ const COUNTS: [&str; 5] =
 pub struct Tiers {
     text: String,
     /// Scenario overrides under which requests may fail or wait for a node. May be empty.
-    /*>>disruption*/ trouble: &'static str,
+    disruption: &'static str,
     /// Whether tasks on different workers can start together and end together.
     has_ties: bool,
 }
@@ -67,7 +69,7 @@ impl Tiers {
                 {{class: web, nodes: [web], arrivals: {{poisson: {{rate: 9}}}}, limit: {REQUESTS}, service: {time}, calls: {calls}, holds_worker: {holds}}},
                 {{class: a, nodes: [a], {inner} service: {time}}}, {{class: b, nodes: [b], service: {time}}}]}}"
         );
-        Self { text, trouble: one_of(rng, TROUBLE), has_ties: network == "0" && time.contains("samples") }
+        Self { text, disruption: one_of(rng, DISRUPTIONS), has_ties: network == "0" && time.contains("samples") }
     }
 
     /// Runs the scenario with `overrides`, each a YAML map from paths to values.
@@ -85,47 +87,59 @@ impl Tiers {
 }
 
 fn value(view: &View, name: &str) -> f64 {
-    figure(view, name).unwrap_or(-1.0)
+    metric_value(view, name).unwrap_or(-1.0)
 }
 
 fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
-    COUNTS.iter().chain(metrics).try_fold(true, |_, name| close(name, value(&views[1], name), value(&views[0], name)))
+    COUNTS
+        .iter()
+        .chain(metrics)
+        .try_fold(true, |_, name| check_close(name, value(&views[1], name), value(&views[0], name)))
 }
 
-/*>>check_equivalent*/ fn same(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
-    agree(variants.map(|variant| tiers.run(&[tiers.trouble, variant]).1), &["clients.latency.mean", "all.wait.mean"])
+fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
+    agree(variants.map(|variant| tiers.run(&[tiers.disruption, variant]).1), &["clients.latency.mean", "all.wait.mean"])
 }
 
 /// Checks that no request stays open and no worker stays blocked on a call.
 fn ends(tiers: &Tiers) -> Verdict {
-    let (world, view) = tiers.run(&[tiers.trouble]);
+    let (world, view) = tiers.run(&[tiers.disruption]);
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }
-    close("the requests that ended", value(&view, "clients.answered") + value(&view, "clients.failed"), REQUESTS)?;
-    at_most("the tasks that still run", view.workers.iter().map(|worker| worker.running.len() as f64).sum(), 0.0)
+    check_close(
+        "the requests that ended",
+        value(&view, "clients.answered") + value(&view, "clients.failed"),
+        REQUESTS,
+    )?;
+    check_at_most("the tasks that still run", view.workers.iter().map(|worker| worker.running.len() as f64).sum(), 0.0)
 }
 
 fn count(tiers: &Tiers) -> Verdict {
     let view = tiers
         .run(&["{workload.0.calls: [b, {class: a, parallel: true}, {class: b, parallel: true}], workload.1.calls: b}"])
         .1;
-    close("the calls to a", value(&view, "layers.a.requests"), REQUESTS)?;
-    close("the calls to b", value(&view, "layers.b.requests"), 3.0 * REQUESTS)
+    check_close("the calls to a", value(&view, "layers.a.requests"), REQUESTS)?;
+    check_close("the calls to b", value(&view, "layers.b.requests"), 3.0 * REQUESTS)
 }
 
 /// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that the worker is busy for as long as its request is at the tier.
 fn held_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
-    let [free, held] = ["false", "true"].map(|holds_worker| tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1);
+    let [free, held] = ["false", "true"]
+        .map(|holds_worker| tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1);
     let busy: f64 = held.workers[..2].iter().map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64()).sum();
-    close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
+    check_close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
     agree([free, held], &["clients.latency.mean"])
 }
 
 fn warm_up(tiers: &Tiers) -> Verdict {
-    let [full_run, after_warm_up] = ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.trouble, variant]).1);
-    at_most("the tasks that are measured", after_warm_up.metrics.all.tasks as f64, full_run.metrics.all.tasks as f64)?;
+    let [full_run, after_warm_up] = ["", "{warm_up: 2s}"].map(|variant| tiers.run(&[tiers.disruption, variant]).1);
+    check_at_most(
+        "the tasks that are measured",
+        after_warm_up.metrics.all.tasks as f64,
+        full_run.metrics.all.tasks as f64,
+    )?;
     agree([full_run, after_warm_up], &["tally.arrived"])
 }
 

@@ -40,7 +40,7 @@ struct Run<'a> {
 
 impl Run<'_> {
     fn check_safety(&self) -> Result<(), String> {
-        if let Some(violation) = self.world.broken() {
+        if let Some(violation) = self.world.violation() {
             return Err(format!("safety is violated: {:?}", violation.invariant));
         }
         self.require(self.view.control_tally.stale_reads == 0, "a read was stale")
@@ -191,7 +191,7 @@ impl Run<'_> {
     /// Runs until `condition` holds, and fails with `message` if that takes longer than the bound.
     fn eventually(&mut self, message: &str, condition: impl Fn(&Self) -> bool) -> Result<(), String> {
         for _ in 0..self.bound_in_timeouts() / 2 {
-            if condition(self) || self.world.broken().is_some() || self.world.steps() >= STEPS_MAX {
+            if condition(self) || self.world.violation().is_some() || self.world.steps() >= STEPS_MAX {
                 break;
             }
             self.advance(2);

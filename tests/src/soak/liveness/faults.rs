@@ -80,7 +80,7 @@ impl Faults {
     pub fn draw(system: &System, random: &mut Random) -> Self {
         let mut nodes: Vec<_> = (1..=system.nodes).map(|node| format!("n{node}")).collect();
         nodes.sort_by_cached_key(|_| random.0.bits());
-        let mut generator = Draw { system, random, nodes, faults: Self::default() };
+        let mut generator = FaultGenerator { system, random, nodes, faults: Self::default() };
         if !generator.random.one_in(5) {
             generator.temporary_faults();
         }
@@ -103,7 +103,7 @@ impl Faults {
     }
 }
 
-/*>>FaultGenerator*/ struct Draw<'a> {
+struct FaultGenerator<'a> {
     system: &'a System,
     random: &'a mut Random,
     /// The names of the control nodes, in a random order.
@@ -111,7 +111,7 @@ impl Faults {
     faults: Faults,
 }
 
-impl Draw<'_> {
+impl FaultGenerator<'_> {
     /// Returns a random one of the first `count` control nodes.
     fn node_among(&mut self, count: u64) -> String {
         self.nodes[self.random.between(0, count - 1) as usize].clone()

@@ -16,7 +16,7 @@ pub fn members(types: &Types, block: Item, generics: &Generics, prefix: &str, ow
         };
         Some(Use { subject: path, source: source.map(|source| source.replace("Self", owner)) })
     };
-    block.children(&block.inner().1["items"]).filter(|member| member.is_promised()).filter_map(use_member).collect()
+    block.children(&block.inner().1["items"]).filter(|member| member.is_public_api()).filter_map(use_member).collect()
 }
 
 /// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public path.
@@ -25,7 +25,7 @@ pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Opti
     let mut parameters = Vec::new();
     let mut arguments = Vec::new();
     for (index, input) in list(&signature["inputs"]).iter().enumerate() {
-        let input = types.written(function, &input[1]);
+        let input = types.type_source(function, &input[1]);
         if has_placeholder(&input) && !input.contains("(impl ") {
             arguments.push(format!("any::<{input}>()"));
         } else {
@@ -37,7 +37,7 @@ pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Opti
     let header = generics.header("fn f", &format!("({})", parameters.join(", ")))?;
     let separator = if generics.arguments.is_empty() { "" } else { "::" };
     let callee = format!("{path}{separator}{}", angle_brackets(&generics.arguments));
-    let output = types.written(function, &signature["output"]);
+    let output = types.type_source(function, &signature["output"]);
     let output = if output.contains("(impl ") { "_" } else { &output };
     Some(format!("{header} {{ let _: {output} = {callee}({}); }}", arguments.join(", ")))
 }

@@ -16,7 +16,7 @@ pub struct Docs(BTreeMap<String, Value>);
 /// An item, in the crate that defines it.
 #[derive(Clone, Copy)]
 pub struct Item<'a> {
-    /*>>crate_json*/ home: &'a Value,
+    crate_json: &'a Value,
     value: &'a Value,
 }
 
@@ -48,23 +48,23 @@ impl Docs {
 
     pub fn root(&self, name: &str) -> Result<Item<'_>> {
         let crate_json = self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
-        Ok(Item { home: crate_json, value: &crate_json["index"][crate_json["root"].to_string()] })
+        Ok(Item { crate_json, value: &crate_json["index"][crate_json["root"].to_string()] })
     }
 
     /// Returns the item that `id` refers to in the crate of `from`, or `None` for an item of another project.
     pub fn resolve<'a>(&'a self, from: Item<'a>, id: &Value) -> Option<Item<'a>> {
         from.child(id).filter(|item| item.value["crate_id"] == 0).or_else(|| {
-            let wanted = &from.home["paths"][id.to_string()];
+            let wanted = &from.crate_json["paths"][id.to_string()];
             let crate_json = self.0.get(wanted["path"][0].as_str()?)?;
             let is_wanted = |entry: &Value| entry["path"] == wanted["path"] && entry["kind"] == wanted["kind"];
             let (id, _) = crate_json["paths"].as_object()?.iter().find(|(_, entry)| is_wanted(entry))?;
-            Some(Item { home: crate_json, value: crate_json["index"].get(id)? })
+            Some(Item { crate_json, value: crate_json["index"].get(id)? })
         })
     }
 
     /// Adds every public API path below `module` to `found`.
     pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
-        for child in module.children(&module.inner().1["items"]).filter(|child| child.is_promised()) {
+        for child in module.children(&module.inner().1["items"]).filter(|child| child.is_public_api()) {
             let (name, item) = match child.inner() {
                 ("use", import) => {
                     let Some(item) = self.resolve(child, &import["id"]).filter(|item| !item.is_hidden()) else {
@@ -104,7 +104,7 @@ impl<'a> Item<'a> {
     }
 
     pub fn child(self, id: &Value) -> Option<Self> {
-        Some(Self { value: self.home["index"].get(id.to_string())?, ..self })
+        Some(Self { value: self.crate_json["index"].get(id.to_string())?, ..self })
     }
 
     pub fn children(self, ids: &'a Value) -> impl Iterator<Item = Self> {
@@ -113,7 +113,7 @@ impl<'a> Item<'a> {
 
     /// Returns the crate, the modules and the name of the item that `id` refers to in this item's crate.
     pub fn definition_path(self, id: &Value) -> Vec<&'a str> {
-        list(&self.home["paths"][id.to_string()]["path"]).iter().filter_map(Value::as_str).collect()
+        list(&self.crate_json["paths"][id.to_string()]["path"]).iter().filter_map(Value::as_str).collect()
     }
 
     pub fn is_hidden(self) -> bool {
@@ -121,11 +121,11 @@ impl<'a> Item<'a> {
     }
 
     /// Returns whether the item is public and not hidden. Variants and their fields have the visibility of their enum.
-    /*>>is_public_api*/ pub fn is_promised(self) -> bool {
+    pub fn is_public_api(self) -> bool {
         !self.is_hidden() && (self.value["visibility"] == "public" || self.value["visibility"] == "default")
     }
 
-    /*>>is_non_exhaustive*/ pub fn is_open(self) -> bool {
+    pub fn is_non_exhaustive(self) -> bool {
         self.has_attribute("non_exhaustive")
     }
 

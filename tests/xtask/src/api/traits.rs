@@ -35,7 +35,8 @@ fn implementation(types: &Types, bound: &str, item: Item, mut generics: Generics
         match member.inner() {
             ("function", function) if function["has_body"] == false => members.push(method(types, member)?),
             ("assoc_const", constant) if constant["value"].is_null() => {
-                members.push(format!("const {name}: {} = unreachable!();", types.written(member, &constant["type"])));
+                members
+                    .push(format!("const {name}: {} = unreachable!();", types.type_source(member, &constant["type"])));
             }
             ("assoc_type", associated) => {
                 generics.predicates.push(format!("{name}: {}", types.bounds(member, &associated["bounds"])));
@@ -57,10 +58,10 @@ fn method(types: &Types, function: Item) -> Option<String> {
     let signature = &function.inner().1["sig"];
     let parameter = |(index, input): (usize, &Value)| {
         let name = if input[0] == "self" { "self".to_owned() } else { format!("_x{index}") };
-        format!("{name}: {}", types.written(function, &input[1]))
+        format!("{name}: {}", types.type_source(function, &input[1]))
     };
     let parameters: Vec<_> = list(&signature["inputs"]).iter().enumerate().map(parameter).collect();
-    let rest = format!("({}) -> {}", parameters.join(", "), types.written(function, &signature["output"]));
+    let rest = format!("({}) -> {}", parameters.join(", "), types.type_source(function, &signature["output"]));
     let header = Generics::new(types, function).header(&format!("fn {}", function.name()), &rest)?;
     Some(format!("{header} {{ any() }}"))
 }

@@ -28,22 +28,25 @@ pub fn angle_brackets(items: &[String]) -> String {
 
 impl Types<'_> {
     /// Writes a type that occurs in the definition of `from`.
-    /*>>type_source*/ pub fn written(&self, from: Item, kind: &Value) -> String {
+    pub fn type_source(&self, from: Item, kind: &Value) -> String {
         let Some((key, inner)) = kind.as_object().and_then(|kind| kind.iter().next()) else {
             return if kind.is_null() { "()" } else { "_" }.to_owned();
         };
         match key.as_str() {
             "primitive" | "generic" | "lifetime" => inner.as_str().unwrap_or_default().to_owned(),
-            "type" => self.written(from, inner),
+            "type" => self.type_source(from, inner),
             "const" => constant(&inner["expr"]).to_owned(),
             "borrowed_ref" => {
                 let lifetime = inner["lifetime"].as_str().map(|name| format!("{name} ")).unwrap_or_default();
                 let mutable = if inner["is_mutable"] == true { "mut " } else { "" };
-                format!("&{lifetime}{mutable}{}", self.written(from, &inner["type"]))
+                format!("&{lifetime}{mutable}{}", self.type_source(from, &inner["type"]))
             }
-            "slice" => format!("[{}]", self.written(from, inner)),
-            "array" => format!("[{}; {}]", self.written(from, &inner["type"]), constant(&inner["len"])),
-            "tuple" => format!("({})", list(inner).iter().map(|element| self.written(from, element) + ",").collect::<String>()),
+            "slice" => format!("[{}]", self.type_source(from, inner)),
+            "array" => format!("[{}; {}]", self.type_source(from, &inner["type"]), constant(&inner["len"])),
+            "tuple" => format!(
+                "({})",
+                list(inner).iter().map(|element| self.type_source(from, element) + ",").collect::<String>()
+            ),
             "resolved_path" => self.path(from, inner),
             "impl_trait" => format!("(impl {})", self.bounds(from, inner)),
             "dyn_trait" => {
@@ -52,7 +55,7 @@ impl Types<'_> {
                 complete_or_placeholder(format!("(dyn {})", bounds.join(" + ")))
             }
             "qualified_path" => {
-                let owner = self.written(from, &inner["self_type"]);
+                let owner = self.type_source(from, &inner["self_type"]);
                 let name = inner["name"].as_str().unwrap_or_default();
                 complete_or_placeholder(format!("<{owner} as {}>::{name}", self.path(from, &inner["trait"])))
             }
@@ -71,7 +74,8 @@ impl Types<'_> {
 
     fn trait_bound(&self, from: Item, bound: &Value) -> String {
         let path = self.path(from, &bound["trait"]);
-        let lifetimes: Vec<_> = list(&bound["generic_params"]).iter().filter_map(|parameter| parameter["name"].as_str()).collect();
+        let lifetimes: Vec<_> =
+            list(&bound["generic_params"]).iter().filter_map(|parameter| parameter["name"].as_str()).collect();
         if bound["modifier"] == "maybe" {
             format!("?{path}")
         } else if lifetimes.is_empty() {
@@ -83,17 +87,18 @@ impl Types<'_> {
 
     fn path(&self, from: Item, path: &Value) -> String {
         let Some(name) = self.name(from, &path["id"]) else { return "_".to_owned() };
-        let write_all = |types: &Value| list(types).iter().map(|element| self.written(from, element)).collect::<Vec<_>>();
+        let write_all =
+            |types: &Value| list(types).iter().map(|element| self.type_source(from, element)).collect::<Vec<_>>();
         if let Some(signature) = path["args"].get("parenthesized") {
             let inputs = write_all(&signature["inputs"]).join(", ");
-            return format!("{name}({inputs}) -> {}", self.written(from, &signature["output"]));
+            return format!("{name}({inputs}) -> {}", self.type_source(from, &signature["output"]));
         }
         let bracketed = &path["args"]["angle_bracketed"];
         let mut arguments = write_all(&bracketed["args"]);
         for constraint in list(&bracketed["constraints"]) {
             let associated = constraint["name"].as_str().unwrap_or_default();
             arguments.push(match constraint["binding"].get("equality") {
-                Some(value) => format!("{associated} = {}", self.written(from, value)),
+                Some(value) => format!("{associated} = {}", self.type_source(from, value)),
                 None => format!("{associated}: {}", self.bounds(from, &constraint["binding"]["constraint"])),
             });
         }

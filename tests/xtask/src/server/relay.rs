@@ -14,14 +14,14 @@ use switchyard_serve::listen;
 type Connections = Mutex<Option<Vec<Weak<TcpStream>>>>;
 
 /// A TCP relay. Dropping it closes its port and every connection.
-/*>>Relay*/ pub struct Cable {
+pub struct Relay {
     pub port: u16,
     connections: Arc<Connections>,
 }
 
-impl Cable {
+impl Relay {
     /// Starts forwarding connections from `port` to the local `server_port`.
-    /*>>start*/ pub fn lay(port: u16, server_port: u16) -> Result<Self> {
+    pub fn start(port: u16, server_port: u16) -> Result<Self> {
         let listener = listen(port)?;
         let connections = Arc::new(Mutex::new(Some(Vec::new())));
         let relay = Self { port: listener.local_addr()?.port(), connections: Arc::clone(&connections) };
@@ -31,15 +31,15 @@ impl Cable {
                 let Ok(server) = TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).map(Arc::new) else { break };
                 open.retain(|connection| connection.strong_count() > 0);
                 open.push(Arc::downgrade(&browser));
-                carry(Arc::clone(&browser), Arc::clone(&server));
-                carry(server, browser);
+                forward(Arc::clone(&browser), Arc::clone(&server));
+                forward(server, browser);
             }
         });
         Ok(relay)
     }
 }
 
-impl Drop for Cable {
+impl Drop for Relay {
     fn drop(&mut self) {
         let open = self.connections.lock().expect("no holder panics").take();
         for connection in open.iter().flatten().filter_map(Weak::upgrade) {
@@ -51,7 +51,7 @@ impl Drop for Cable {
 }
 
 /// Copies bytes on a new thread until either side disconnects, which is not an error.
-/*>>forward*/ fn carry(from: Arc<TcpStream>, to: Arc<TcpStream>) {
+fn forward(from: Arc<TcpStream>, to: Arc<TcpStream>) {
     thread::spawn(move || {
         let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut &*from, &mut &*to));
         let _ = to.shutdown(Shutdown::Both);

@@ -26,7 +26,7 @@ pub fn is_database(head: &[u8]) -> bool {
 /// A database in memory.
 pub struct Reader<'a> {
     file: &'a [u8],
-    /*>>wal_pages*/ logged: BTreeMap<u32, &'a [u8]>,
+    wal_pages: BTreeMap<u32, &'a [u8]>,
     page_size: usize,
     /// The usable bytes per page. Invariant: between 480 and `page_size`.
     usable: usize,
@@ -49,10 +49,13 @@ impl<'a> Reader<'a> {
         if !is_database(file) || !page_size.is_power_of_two() || usable < USABLE_MIN {
             return Err(Damaged);
         }
-        let reader = Self { file, logged: wal::pages(log, page_size), page_size, usable };
+        let reader = Self { file, wal_pages: wal::pages(log, page_size), page_size, usable };
         let header = reader.page(1)?;
         let count = u32_at(header, PAGE_COUNT_OFFSET)?;
-        if count > 0 && u32_at(header, CHANGES_OFFSET) == u32_at(header, VALID_FOR_OFFSET) && reader.logged.is_empty() {
+        if count > 0
+            && u32_at(header, CHANGES_OFFSET) == u32_at(header, VALID_FOR_OFFSET)
+            && reader.wal_pages.is_empty()
+        {
             reader.page(count)?;
         }
         Ok(reader)
@@ -99,7 +102,7 @@ impl<'a> Reader<'a> {
     }
 
     fn walk(&self, root: u32, visit: &mut Visit) -> Result<(), Damaged> {
-        let bytes_left = self.file.len().saturating_add(self.logged.len() * self.page_size);
+        let bytes_left = self.file.len().saturating_add(self.wal_pages.len() * self.page_size);
         let encoding = match u32_at(self.page(1)?, TEXT_ENCODING_OFFSET)? {
             2 => Encoding::Utf16(u16::from_le_bytes),
             3 => Encoding::Utf16(u16::from_be_bytes),
@@ -111,7 +114,7 @@ impl<'a> Reader<'a> {
     /// Returns the usable bytes of a page, preferring the version in the write-ahead log.
     fn page(&self, number: u32) -> Result<&'a [u8], Damaged> {
         let stored = || self.file.chunks_exact(self.page_size).nth(number.checked_sub(1)? as usize);
-        Ok(&self.logged.get(&number).copied().or_else(stored).ok_or(Damaged)?[..self.usable])
+        Ok(&self.wal_pages.get(&number).copied().or_else(stored).ok_or(Damaged)?[..self.usable])
     }
 }
 

@@ -26,7 +26,7 @@ pub fn catalogue() -> Catalogue {
     };
     let model = |criterion: Criterion| {
         let (name, definition) = definition_of(criterion);
-        ConsistencyModel { key: criterion.words().0.to_owned(), name, definition }
+        ConsistencyModel { key: criterion.name_and_adjective().0.to_owned(), name, definition }
     };
     Catalogue {
         groups: Group::ALL.into_iter().map(group).filter(|(_, members)| !members.is_empty()).collect(),
@@ -103,18 +103,20 @@ impl Handler {
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
-                rendered.consistency = Some(consistency.words().0.to_owned());
+                rendered.consistency = Some(consistency.name_and_adjective().0.to_owned());
                 let headline =
                     text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
-                let headline = headline.of(options.language).to_owned();
+                let headline = headline.get(options.language).to_owned();
                 let summary = reason.clone();
-                rendered.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
+                rendered.story =
+                    Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             CheckResult::Judged(judged) => {
-                rendered.consistency = judged.criterion().map(|criterion| criterion.words().0.to_owned());
-                rendered.story = Some(judged.story(options.language));
+                rendered.consistency = judged.criterion().map(|criterion| criterion.name_and_adjective().0.to_owned());
+                rendered.story = Some(judged.caption(options.language));
                 rendered.views = judged.views();
-                rendered.view = options.view.filter(|view| rendered.views.contains(view)).or(rendered.views.first().copied());
+                rendered.view =
+                    options.view.filter(|view| rendered.views.contains(view)).or(rendered.views.first().copied());
                 rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 rendered.keys.truncate(KEYS_MAX);
                 if let Some(options) = rendered.view.map(|view| for_view(options, view)) {
@@ -130,7 +132,7 @@ impl Handler {
     fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
         let Some(recording) = self.input.recording()? else { return Ok(CheckResult::Nothing) };
         let effective = effective_criterion(&recording, requested);
-        match (Judged::under(recording, requested), effective) {
+        match (Judged::with_criterion(recording, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
             (Err(error), Some(effective)) => Ok(CheckResult::Undefined(effective, error.to_string())),
             (Err(error), None) => Err(error.to_string()),
@@ -146,7 +148,7 @@ fn effective_criterion(recording: &switchyard_diagram::Recording, requested: Opt
 }
 
 fn criterion(key: &str) -> Result<Criterion, String> {
-    let keys = || Criterion::all().map(|criterion| criterion.words().0).collect::<Vec<_>>().join(", ");
+    let keys = || Criterion::all().map(|criterion| criterion.name_and_adjective().0).collect::<Vec<_>>().join(", ");
     Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
 }
 

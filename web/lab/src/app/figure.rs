@@ -26,11 +26,13 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
-        let about = &displayed.shown.about;
-        let awaits_search = displayed.shown.consistency.is_none()
+        let about = &displayed.rendered.about;
+        let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
             && (about.explorable || !about.conditions.is_empty());
-        let Some(caption) = displayed.shown.story.as_ref().filter(|_| !awaits_search) else { return self.placeholder(displayed) };
+        let Some(caption) = displayed.rendered.story.as_ref().filter(|_| !awaits_search) else {
+            return self.placeholder(displayed);
+        };
         html! {
             <>
                 <div class="verdict" role="status">
@@ -59,7 +61,7 @@ impl Lab {
     /// Renders a placeholder for an input without a picture: an experiment for which no search has found a run yet, or a scheduler run, which only the playground can show.
     fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
-        let about = &displayed.shown.about;
+        let about = &displayed.rendered.about;
         let is_search_result = displayed.view_settings.origin == Origin::Search;
         let (headline, message) = match (&about.playground, is_search_result) {
             (Some(_), true) => (
@@ -99,7 +101,7 @@ impl Lab {
 
     fn choices(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let language = self.language;
-        let rendered = &displayed.shown;
+        let rendered = &displayed.rendered;
         // The URL may use an alias of the model, which the worker resolves.
         let model = [&self.requested.query.consistency, &rendered.consistency]
             .into_iter()
@@ -107,9 +109,13 @@ impl Lab {
             .filter(|_| rendered.consistency.is_some());
         // Omit the model's definition if the summary already contains it.
         let summary = rendered.story.as_ref().map_or("", |caption| &caption.summary);
-        let definition = model.map(|model| model.definition.of(language)).filter(|definition| !summary.contains(definition));
+        let definition =
+            model.map(|model| model.definition.get(language)).filter(|definition| !summary.contains(definition));
         let zoom_controls = displayed.drawing.as_ref().and_then(|drawing| self.zoom_controls(cx, drawing));
-        let pager = displayed.drawing.as_ref().and_then(|drawing| Pager::new(&rendered.pages, self.requested.window, drawing.window));
+        let pager = displayed
+            .drawing
+            .as_ref()
+            .and_then(|drawing| Pager::new(&rendered.pages, self.requested.window, drawing.window));
         if rendered.views.len() < 2 && model.is_none() && zoom_controls.is_none() {
             return Html::default();
         }
@@ -139,7 +145,7 @@ impl Lab {
             <span class="field">
                 <label for="consistency">{ translate!(language, "Consistency model", "一致性模型") }</label>
                 <Select id="consistency" value={chosen.to_owned()} {choose}>
-                    { for self.catalogue.models.iter().map(|model| html! { <option value={model.key.clone()}>{ model.name.of(language) }</option> }) }
+                    { for self.catalogue.models.iter().map(|model| html! { <option value={model.key.clone()}>{ model.name.get(language) }</option> }) }
                 </Select>
             </span>
         }

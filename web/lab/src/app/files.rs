@@ -7,7 +7,7 @@ use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
 use switchyard_browser::workbook;
 use switchyard_diagram::{Language, Theme};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 use switchyard_text::translate;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -31,7 +31,7 @@ impl Lab {
     }
 
     pub(super) fn save_text(&mut self) {
-        let Some(Displayed { view_settings, shown, .. }) = &self.displayed else { return };
+        let Some(Displayed { view_settings, rendered: shown, .. }) = &self.displayed else { return };
         let about = &shown.about;
         let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
         let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
@@ -59,7 +59,7 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
 pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
     let name = file.name();
     let head = head(&file).await.unwrap_or_default();
-    let is_for_playground = Place::for_file(&name, &head) == Some(Place::Playground);
+    let is_for_playground = SiteSection::for_file(&name, &head) == Some(SiteSection::Playground);
     // The workbook reader also identifies the format of a file that is too large for the engine.
     let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
     let sheet = if needs_reader { workbook::read_sheet(&file, true).await } else { Ok(None) };
@@ -83,7 +83,7 @@ async fn head(file: &File) -> Option<Vec<u8>> {
 }
 
 async fn hand_over(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), Place::Playground.folder())?).await.ok()
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), SiteSection::Playground.folder())?).await.ok()
 }
 
 fn is_too_large(file: &File) -> bool {

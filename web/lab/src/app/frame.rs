@@ -10,7 +10,7 @@ use crate::futures::Futures;
 use crate::hunt::Hunt;
 use crate::share::Share;
 use switchyard_diagram::Text;
-use switchyard_places::{Place, header};
+use switchyard_places::{SiteSection, header};
 use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
@@ -23,7 +23,8 @@ impl Lab {
             Some((Origin::Editor, error)) if self.editing => (Some(error.clone()), None),
             error => (None, error.as_ref().map(|(_, error)| error)),
         };
-        let text = self.displayed.as_ref().and_then(|displayed| displayed.shown.about.text.clone()).unwrap_or_default();
+        let text =
+            self.displayed.as_ref().and_then(|displayed| displayed.rendered.about.text.clone()).unwrap_or_default();
         let run = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Editor));
         html! {
             <>
@@ -79,8 +80,8 @@ impl Lab {
         html! {
             <header class="top">
                 <a class="skip" href="#headline" onclick={skip}>{ translate!(language, "Skip to the picture", "跳到图") }</a>
-                <h1 class="unseen">{ Place::Laboratory.name(language) }</h1>
-                { header::places("../", language, Some(Place::Laboratory)).view() }
+                <h1 class="unseen">{ SiteSection::Laboratory.name(language) }</h1>
+                { header::navigation("../", language, Some(SiteSection::Laboratory)).view() }
                 { header::search(language).view() }
                 <div class="tools">
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::ToggleLanguage)}>
@@ -98,9 +99,9 @@ impl Lab {
     fn source_picker(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
         let render_option =
-            |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.of(language) }</option> };
+            |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
         let group = |(title, members): &(Text, Vec<(String, Text)>)| {
-            html! { <optgroup label={title.of(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
+            html! { <optgroup label={title.get(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
         };
         let chosen = match self.requested.origin {
             Origin::Chooser => self.requested.source.as_string(),
@@ -116,8 +117,9 @@ impl Lab {
             input.set_value("");
             file.map(Message::OpenFile)
         });
-        let summary = self.displayed.as_ref().map_or("", |displayed| displayed.shown.about.summary.of(language));
-        let is_search_result = self.displayed.as_ref().is_some_and(|displayed| displayed.view_settings.origin == Origin::Search);
+        let summary = self.displayed.as_ref().map_or("", |displayed| displayed.rendered.about.summary.get(language));
+        let is_search_result =
+            self.displayed.as_ref().is_some_and(|displayed| displayed.view_settings.origin == Origin::Search);
         let target = self.search_target.as_ref().filter(|_| is_search_result);
         html! {
             <div class="subject">
@@ -170,19 +172,23 @@ impl Lab {
 
     /// Renders the panel that samples continuations of a randomised run. The first suggested condition is a violation, so the panel is hidden if that condition is selected and the run has no violation.
     fn futures(&self, displayed: &Displayed, SearchTarget { about, condition, .. }: &SearchTarget) -> Html {
-        let holds =
-            displayed.shown.story.as_ref().map_or(displayed.view_settings.origin != Origin::Search, |caption| caption.holds != Some(false));
+        let holds = displayed
+            .rendered
+            .story
+            .as_ref()
+            .map_or(displayed.view_settings.origin != Origin::Search, |caption| caption.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
-        if displayed.shown.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
+        if displayed.rendered.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
             return Html::default();
         }
         let suggested = about.conditions.iter().find(|suggestion| suggestion.en == *condition);
-        let condition_label = suggested.map_or(condition.as_str(), |suggestion| suggestion.of(self.language)).to_owned();
+        let condition_label =
+            suggested.map_or(condition.as_str(), |suggestion| suggestion.get(self.language)).to_owned();
         html! { <Futures source={displayed.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&displayed.view_settings)} /> }
     }
 
     fn share(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
-        let query = Query { view: displayed.shown.view, ..displayed.view_settings.query.clone() };
+        let query = Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
         let link = self.link().filter(|_| displayed.drawing.is_some());
         let snippet = link.map(|link| query.snippet(&browser::page_url(), link, self.title(), self.language));
         let save_figure = displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));

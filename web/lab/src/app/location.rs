@@ -14,7 +14,7 @@ pub(super) fn settings_from_address() -> ViewSettings {
 impl Lab {
     /// Returns the URL fragment of the displayed input.
     pub(super) fn link(&self) -> Option<&str> {
-        self.displayed.as_ref()?.shown.about.link.as_deref()
+        self.displayed.as_ref()?.rendered.about.link.as_deref()
     }
 
     /// Returns the full URL of the displayed view.
@@ -29,8 +29,11 @@ impl Lab {
         if let Ok(history) = window.history()
             && window.location().href().is_ok_and(|current| current != address)
         {
-            let write =
-                if adds_history_entry { web_sys::History::push_state_with_url } else { web_sys::History::replace_state_with_url };
+            let write = if adds_history_entry {
+                web_sys::History::push_state_with_url
+            } else {
+                web_sys::History::replace_state_with_url
+            };
             let _ = write(&history, &JsValue::NULL, "", Some(&address));
         }
     }

@@ -24,7 +24,11 @@ pub fn draw_curve(
     let means = || findings.trials.iter().filter_map(|(_, trials)| trials.estimate()).map(|estimate| estimate.mean);
     let y_max = means().filter(|mean| *mean <= HEADROOM * goal.max).fold(1.6 * goal.max, f64::max) * 1.15;
     let plotted_value = |mean: Option<f64>| mean.filter(|mean| *mean <= y_max).unwrap_or(f64::NAN);
-    let points = findings.trials.iter().map(|(value, trials)| (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean)))).collect();
+    let points = findings
+        .trials
+        .iter()
+        .map(|(value, trials)| (f64::from(*value), plotted_value(trials.estimate().map(|estimate| estimate.mean))))
+        .collect();
     let series = [Series::new("", points, Style::line(Colour::Soft, 1.5))];
     // Drop tick labels that are too close to the previous one.
     let step = (f64::from(high - low + 1) * 44.0 / area.width).ceil();
@@ -55,7 +59,7 @@ pub fn draw_curve(
         let colour = if trials.met as usize == trials.values.len() { Colour::Good } else { Colour::Bad };
         let Some(estimate) = estimate else {
             svg.line([x, plot_area.y + 16.0, x, plot_area.y + 2.0], Style::line(colour, 1.5));
-            svg.head((x, plot_area.y + 16.0), (x, plot_area.y), colour);
+            svg.arrowhead((x, plot_area.y + 16.0), (x, plot_area.y), colour);
             continue;
         };
         let y = scale.y(estimate.mean);
@@ -73,7 +77,7 @@ pub fn draw_curve(
             } else {
                 ((x, y.min(goal_y) - 9.0), small_style().middle())
             };
-            svg.haloed(position, style, Colour::Panel, &format_seconds(estimate.mean));
+            svg.haloed_text(position, style, Colour::Panel, &format_seconds(estimate.mean));
         }
     }
 }

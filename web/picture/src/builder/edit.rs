@@ -35,7 +35,7 @@ pub enum Edit {
 impl Edit {
     /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a single scalar; empty text restores the default.
     pub fn typed(path: &str, text: &str) -> Self {
-        Self::Set(path.to_owned(), scalar(text))
+        Self::Set(path.to_owned(), to_yaml_scalar(text))
     }
 
     /// Applies the edit and returns the validated result. `system` must have been derived from `config`.
@@ -68,7 +68,7 @@ impl Edit {
             Self::Goal(statistic, max) => {
                 config.scenario.expect.retain(|metric, _| system.goal.as_ref().is_none_or(|it| it.metric != *metric));
                 if !max.trim().is_empty() {
-                    let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(&scalar(max))?;
+                    let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(&to_yaml_scalar(max))?;
                     let goal = Goal { metric: Goal::metric(&config.scenario, statistic), max: max.as_secs_f64() };
                     config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
                 }
@@ -89,7 +89,7 @@ impl Edit {
     }
 }
 
-/*>>to_yaml_scalar*/ fn scalar(text: &str) -> String {
+fn to_yaml_scalar(text: &str) -> String {
     match text.trim() {
         "" => "null".to_owned(),
         number if number.parse::<f64>().is_ok_and(f64::is_finite) => number.to_owned(),
@@ -102,7 +102,7 @@ impl System {
     pub fn retries(&self, source: usize) -> u32 {
         let scenario = self.scenario();
         let policy = scenario.workload[source].retry.as_ref().or(scenario.policies.retry.as_ref());
-        let params = policy.map(|policy| switchyard::view::PolicyView::of(policy).params).unwrap_or_default();
+        let params = policy.map(|policy| switchyard::view::PolicyView::from_policy(policy).params).unwrap_or_default();
         match params.into_iter().find(|(key, _)| *key == "attempts") {
             Some((_, Value::Integer(attempts))) => attempts.max(1) as u32 - 1,
             _ => 0,
@@ -118,7 +118,10 @@ fn set_retries(scenario: &mut Scenario, source: usize, count: u32) {
         |mut policy: Policy<_>| policy.set("attempts", Value::Integer(i64::from(count) + 1)).is_ok().then_some(policy);
     let policy = match count {
         0 => default_policy.as_ref().and_then(|_| Policy::new("none")),
-        _ => [source_policy.take(), default_policy.clone(), Policy::new("full_jitter")].into_iter().flatten().find_map(with_attempts),
+        _ => [source_policy.take(), default_policy.clone(), Policy::new("full_jitter")]
+            .into_iter()
+            .flatten()
+            .find_map(with_attempts),
     };
     *source_policy = policy.filter(|policy| default_policy.as_ref() != Some(policy));
 }

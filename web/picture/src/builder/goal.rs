@@ -8,7 +8,7 @@ use switchyard::scenario::{Bounds, Scenario};
 pub const STATISTICS: [(&str, &str); 6] =
     [("mean", ""), ("p50", "p50"), ("p90", "p90"), ("p95", "p95"), ("p99", "p99"), ("p999", "p99.9")];
 /// The metric key prefixes for scenarios with and without clients. With clients, a failed request counts as too slow; without them, only finished tasks count.
-/*>>LATENCY_PREFIXES*/ const LATENCIES: [&str; 2] = ["requests.latency.", "all.turnaround."];
+const LATENCY_PREFIXES: [&str; 2] = ["requests.latency.", "all.turnaround."];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Goal {
@@ -18,7 +18,7 @@ pub struct Goal {
 }
 
 impl Goal {
-    /*>>from_scenario*/ pub fn of(scenario: &Scenario) -> Option<Self> {
+    pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.expect.iter().find_map(|(metric, bounds)| {
             let goal = Self { metric: metric.clone(), max: bounds.max.filter(|_| bounds.min.is_none())? };
             STATISTICS.iter().any(|(key, _)| *key == goal.statistic()).then_some(goal)
@@ -27,12 +27,12 @@ impl Goal {
 
     /// Returns the metric key for a latency `statistic` in `scenario`.
     pub fn metric(scenario: &Scenario, statistic: &str) -> String {
-        format!("{}{statistic}", LATENCIES[usize::from(!scenario.has_clients())])
+        format!("{}{statistic}", LATENCY_PREFIXES[usize::from(!scenario.has_clients())])
     }
 
     /// Returns the bounded statistic, such as `p99`, or an empty string if the metric is not a latency.
     pub fn statistic(&self) -> &str {
-        LATENCIES.iter().find_map(|prefix| self.metric.strip_prefix(prefix)).unwrap_or_default()
+        LATENCY_PREFIXES.iter().find_map(|prefix| self.metric.strip_prefix(prefix)).unwrap_or_default()
     }
 
     /// Returns the display name of `statistic`.

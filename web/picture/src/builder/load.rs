@@ -40,7 +40,9 @@ pub struct Outcome {
 impl Tier {
     /// Returns the workers in `view` that belong to this tier.
     pub fn replicas<'a>(&'a self, view: &'a View) -> impl Iterator<Item = &'a WorkerView> + Clone {
-        view.workers.iter().filter(|worker| self.is_open || self.workers.binary_search(&worker.id.index()).is_ok())
+        view.workers
+            .iter()
+            .filter(|worker| self.uses_all_workers || self.workers.binary_search(&worker.id.index()).is_ok())
     }
 }
 
@@ -63,9 +65,11 @@ fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
 }
 
 impl TierLoad {
-    /*>>measure*/ pub fn of(system: &System, view: &View) -> Self {
+    pub fn measure(system: &System, view: &View) -> Self {
         let utilisation = |tier: &Tier| {
-            let sum = |weight: fn(&WorkerView) -> f64| tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>();
+            let sum = |weight: fn(&WorkerView) -> f64| {
+                tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>()
+            };
             let used = sum(|worker| worker.utilisation);
             match system.served_source(tier) {
                 // A node counts the CPU requests of its containers as used, so the actual work comes from the metrics of the task class.
@@ -93,14 +97,14 @@ impl TierLoad {
 
 impl Outcome {
     /// Measures the outcome from `end`, the last frame of the run.
-    /*>>measure*/ pub fn of(system: &System, end: &Frame) -> Self {
+    pub fn measure(system: &System, end: &Frame) -> Self {
         let session = end.session();
         let measure = |metric: &str| expect::measured(&end.view, session.world(), metric);
         let latency = |statistic| measure(&Goal::metric(system.scenario(), statistic));
         let failed =
             measure("clients.failed").zip(measure("clients.requests")).map(|(failed, total)| failed / total.max(1.0));
         Self {
-            load: TierLoad::of(system, &end.view),
+            load: TierLoad::measure(system, &end.view),
             latency: system.goal.as_ref().map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
             median: latency("p50"),
             failed,
@@ -119,14 +123,15 @@ pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
         worker_loads.max_by(|a, b| a.1.total_cmp(&b.1)).filter(|it| it.1 >= BUSY.max(UNEVEN_RATIO * utilisation))
     {
         let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
-        return lang.fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent]);
+        return lang
+            .fill(Text::BuildUneven, &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent]);
     }
     let text = if utilisation >= SATURATED {
         Text::BuildSaturated
     } else if utilisation < BUSY {
         Text::BuildRoomy
     } else if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 {
-        Text::BuildNoRoom
+        Text::BuildNoCapacity
     } else {
         Text::BuildBottleneckAt
     };
@@ -139,7 +144,8 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
     let is_shared = |other: &Tier| other != tier && other.groups.iter().any(|group| tier.groups.contains(group));
-    let has_default_resources = scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
+    let has_default_resources =
+        scenario.nodes.iter().all(|spec| spec.speed == 1.0) && scenario.workload[source].cpu.is_none();
     let rate = system.rates[source].filter(|_| {
         has_default_resources
             && tier.groups.len() == 1
@@ -154,7 +160,8 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     };
     for &caller in system.graph.order.iter().rev() {
         let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));
-        times[caller] = service_seconds(caller).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
+        times[caller] =
+            service_seconds(caller).unwrap_or_default() + calls.map(|(callee, p)| p * times[callee]).sum::<f64>();
     }
     let holds_worker = system.holds_worker(source);
     let held_seconds = if holds_worker { times[source] } else { service_seconds(source)? };
@@ -163,10 +170,17 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
         if probability < 1.0 { format!("{} % × {call_text}", format_percent(probability)) } else { call_text }
     };
     let calls = system.graph.stages[source].iter().filter_map(|stage| longest(stage, &times)).filter(|_| holds_worker);
-    let terms: Vec<_> =
-        [lang.fill(Text::BuildHere, &[&format_seconds(service_seconds(source)?)])].into_iter().chain(calls.map(term)).collect();
+    let terms: Vec<_> = [lang.fill(Text::BuildHere, &[&format_seconds(service_seconds(source)?)])]
+        .into_iter()
+        .chain(calls.map(term))
+        .collect();
     let workers: f64 = tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
-    let product = [format_load(rate), format_seconds(held_seconds), format_trimmed(rate * held_seconds, 2), format_trimmed(workers, 0)];
+    let product = [
+        format_load(rate),
+        format_seconds(held_seconds),
+        format_trimmed(rate * held_seconds, 2),
+        format_trimmed(workers, 0),
+    ];
     let lines = [
         lang.fill(Text::BuildHolds, &[&format_seconds(held_seconds)]),
         if terms.len() > 1 { terms.join(" + ") } else { String::new() },

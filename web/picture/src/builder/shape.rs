@@ -74,12 +74,14 @@ impl<'a> Shape<'a> {
     /// Returns the key and name of each distribution, and the edit that selects it. The current distribution is included and has no edit.
     pub fn choices(&self, lang: Lang) -> Vec<(&'a str, &'a str, Option<Edit>)> {
         let edit = |key: &str, template: &str| {
-            let body = self.fill(template);
+            let body = self.expand_template(template);
             let yaml = if body.contains(':') { format!("{{{key}: {{{body}}}}}") } else { format!("{{{key}: {body}}}") };
             Edit::Set(self.path.clone(), yaml)
         };
         let mut choices: Vec<_> = (self.choices.iter())
-            .map(|(key, name, template)| (*key, lang.translate(*name), (*key != self.key()).then(|| edit(key, template))))
+            .map(|(key, name, template)| {
+                (*key, lang.translate(*name), (*key != self.key()).then(|| edit(key, template)))
+            })
             .collect();
         if choices.iter().all(|(.., edit)| edit.is_some()) {
             choices.push((self.key(), self.name(lang), None));
@@ -87,7 +89,7 @@ impl<'a> Shape<'a> {
         choices
     }
 
-    /*>>expand_template*/ fn fill(&self, template: &str) -> String {
+    fn expand_template(&self, template: &str) -> String {
         let mut text = String::new();
         for part in template.split_inclusive(['}', ']']) {
             let (literal, factor) = part.split_once(['{', '[']).unwrap_or((part, ""));

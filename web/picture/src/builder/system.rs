@@ -13,7 +13,8 @@ pub(super) const TIER_LABEL: &str = "tier/";
 pub const CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
-const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
+const CONTROLLED_SCENARIO_KEYS: &str =
+    "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
 /// The keys of `policies` that have UI controls.
 const CONTROLLED_POLICY_KEYS: &str = "queue balance queue_limit detect client retry guard admit heal";
 /// The keys of a node group that the builder handles.
@@ -32,7 +33,7 @@ pub struct Tier {
     /// Indexes of the workers that exist from the start.
     pub workers: Vec<usize>,
     /// Whether the tier also runs on workers that are added later.
-    /*>>uses_all_workers*/ pub is_open: bool,
+    pub uses_all_workers: bool,
     /// The name of the first replica, in the form that stays valid when the number of replicas changes.
     pub first_replica: Option<String>,
     /// The length of the longest chain of calls that leads to this tier.
@@ -62,12 +63,12 @@ pub struct System {
     /// The requests per second of each source, excluding retries, if the scenario determines them.
     pub rates: Vec<Option<f64>>,
     /// The number of explicitly listed tasks of each source.
-    /*>>listed_task_counts*/ pub listed: Vec<usize>,
+    pub listed_task_counts: Vec<usize>,
     pub faults: Vec<Fault>,
     pub goal: Option<Goal>,
     pub variables: Vec<Variable>,
     /// The paths of the settings that have no UI control.
-    /*>>uneditable_paths*/ pub kept: Vec<String>,
+    pub uneditable_paths: Vec<String>,
     document: Value,
 }
 
@@ -80,7 +81,7 @@ impl PartialEq for System {
 
 impl System {
     /// Builds the system from a validated configuration.
-    /*>>from_config*/ pub fn of(mut config: RunConfig) -> Self {
+    pub fn from_config(mut config: RunConfig) -> Self {
         let listed =
             config.scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks).len()).collect();
         config.additions.workload.iter_mut().for_each(|source| source.tasks.clear());
@@ -90,23 +91,24 @@ impl System {
         for &source in &graph.order {
             for (callee, probability) in graph.callees(source) {
                 let callee_rate = rates[callee].or(scenario.workload[callee].think.is_none().then_some(0.0));
-                rates[callee] = callee_rate.zip(rates[source]).map(|(rate, caller_rate)| rate + caller_rate * probability);
+                rates[callee] =
+                    callee_rate.zip(rates[source]).map(|(rate, caller_rate)| rate + caller_rate * probability);
             }
         }
         let mut system = Self {
             tiers: tiers(&config, &graph),
             faults: Fault::all(&scenario.script).into_iter().map(|(fault, _)| fault).collect(),
-            goal: Goal::of(scenario),
+            goal: Goal::from_scenario(scenario),
             variables: Vec::new(),
-            kept: Vec::new(),
+            uneditable_paths: Vec::new(),
             document: document(&config),
             rates,
-            listed,
+            listed_task_counts: listed,
             graph,
             config,
         };
         system.variables = system.find_variables();
-system.kept = system.kept_paths();
+        system.uneditable_paths = system.find_uneditable_paths();
         system
     }
 
@@ -130,7 +132,8 @@ system.kept = system.kept_paths();
     /// Returns the indexes of the sources at which requests enter the system.
     pub fn entries(&self) -> impl Iterator<Item = usize> {
         let is_entry = |(index, source): (usize, &Source)| {
-            (source.arrivals.is_some() || self.listed[index] > 0 || self.graph.depths[index] == 0).then_some(index)
+            (source.arrivals.is_some() || self.listed_task_counts[index] > 0 || self.graph.depths[index] == 0)
+                .then_some(index)
         };
         self.scenario().workload.iter().enumerate().filter_map(is_entry)
     }
@@ -176,7 +179,7 @@ system.kept = system.kept_paths();
         variables
     }
 
-    /*>>find_uneditable_paths*/ fn kept_paths(&self) -> Vec<String> {
+    fn find_uneditable_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
         let mut paths = Vec::new();
         let defaults = document(&super::TEMPLATES[0].config(""));
@@ -190,13 +193,20 @@ system.kept = system.kept_paths();
         };
         collect_paths(String::new(), &defaults, CONTROLLED_SCENARIO_KEYS);
         collect_paths("policies.".to_owned(), &defaults["policies"], CONTROLLED_POLICY_KEYS);
-        (0..scenario.nodes.len()).for_each(|index| collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS));
-        (0..self.listed.len()).for_each(|index| collect_paths(format!("workload.{index}."), &defaults["workload"][0], CONTROLLED_SOURCE_KEYS));
+        (0..scenario.nodes.len())
+            .for_each(|index| collect_paths(format!("nodes.{index}."), &defaults["nodes"][0], CONTROLLED_GROUP_KEYS));
+        (0..self.listed_task_counts.len()).for_each(|index| {
+            collect_paths(format!("workload.{index}."), &defaults["workload"][0], CONTROLLED_SOURCE_KEYS)
+        });
         let has_labels = |index: &usize| scenario.nodes[*index].labels.keys().any(|key| !key.starts_with(TIER_LABEL));
         paths.extend((0..scenario.nodes.len()).filter(has_labels).map(|index| format!("nodes.{index}.labels")));
-        paths.extend((0..self.listed.len()).filter(|index| self.listed[*index] > 0).map(|index| format!("workload.{index}.tasks")));
+        paths.extend(
+            (0..self.listed_task_counts.len())
+                .filter(|index| self.listed_task_counts[*index] > 0)
+                .map(|index| format!("workload.{index}.tasks")),
+        );
         let fault_steps: usize = self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
-        let has_services = !scenario.services.iter().all(is_own_service);
+        let has_services = !scenario.services.iter().all(is_builder_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX);
         let others = [
             ("nodes", exceeds(|tier| &tier.groups)),
@@ -229,7 +239,7 @@ impl Variable {
 }
 
 /// Returns whether the builder created `service` in order to autoscale a tier.
-/*>>is_builder_service*/ pub(super) fn is_own_service(service: &ServiceSpec) -> bool {
+pub(super) fn is_builder_service(service: &ServiceSpec) -> bool {
     service.node_selector.keys().any(|key| key.starts_with(TIER_LABEL))
 }
 
@@ -252,7 +262,8 @@ fn arrival_rate(source: &Source) -> Option<f64> {
 fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let scenario = &config.scenario;
     let names = scenario.node_names();
-    let group_of: Vec<_> = (0..).zip(&scenario.nodes).flat_map(|(index, spec)| vec![index; spec.count.into()]).collect();
+    let group_of: Vec<_> =
+        (0..).zip(&scenario.nodes).flat_map(|(index, spec)| vec![index; spec.count.into()]).collect();
     let tier_for_selectors = |selectors: &[String]| {
         let workers: Vec<_> = match selectors {
             [] => (0..names.len()).collect(),
@@ -262,10 +273,11 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
         groups.dedup();
         let first_replica = workers.first().map(|&first| {
             let numbered = [format!("{}1", names[first])];
-            let is_alias = scenario.select_workers(&names, &numbered).is_ok_and(|selected| selected.iter().eq([&first]));
+            let is_alias =
+                scenario.select_workers(&names, &numbered).is_ok_and(|selected| selected.iter().eq([&first]));
             if is_alias { &numbered[0] } else { &names[first] }.clone()
         });
-        Tier { groups, workers, first_replica, is_open: selectors.is_empty(), ..Tier::default() }
+        Tier { groups, workers, first_replica, uses_all_workers: selectors.is_empty(), ..Tier::default() }
     };
     let needs_separate_tier = |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     let mut tiers: Vec<Tier> = Vec::new();
@@ -280,7 +292,8 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             ..tier_for_selectors(&source.nodes)
         };
         let can_merge = |existing: &&mut Tier| {
-            (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler) && !needs_separate_tier(existing.sources[0])
+            (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler)
+                && !needs_separate_tier(existing.sources[0])
         };
         match tiers.iter_mut().find(can_merge).filter(|_| !needs_separate_tier(index)) {
             Some(existing) => existing.sources.push(index),

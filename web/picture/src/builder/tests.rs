@@ -8,21 +8,21 @@ use switchyard::session::Session;
 use switchyard::world::World;
 
 fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
-    edit.apply(config.clone(), &System::of(config.clone()))
+    edit.apply(config.clone(), &System::from_config(config.clone()))
 }
 
-/*>>edited_template*/ fn after(template: usize, edits: &[Edit]) -> RunConfig {
+fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
     edits.iter().fold(TEMPLATES[template].config(""), |config, edit| edited(&config, edit).unwrap())
 }
 
-/*>>run_to_end*/ fn finished(config: &RunConfig) -> World {
+fn run_to_end(config: &RunConfig) -> World {
     let mut world = World::from_config(config).unwrap();
     assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
     world
 }
 
 /// Returns edits of every kind, each paired with the edit that undoes it.
-/*>>edits_with_inverses*/ fn pairs(system: &System) -> Vec<[Edit; 2]> {
+fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
     let scenario = system.scenario();
     let set = |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
@@ -66,10 +66,10 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
     for (index, (key, _)) in library::builtins().enumerate() {
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
-        let system = System::of(config.clone());
+        let system = System::from_config(config.clone());
         assert!(columns(&system).iter().flat_map(|it| &it.wires).flat_map(|it| it.ends).all(|end| end < 1.0), "{key}");
         let before = tried;
-        for [edit, opposite] in pairs(&system) {
+        for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
             let Ok(changed) = edited(&config, &edit) else { continue };
             tried += 1;
@@ -89,8 +89,8 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
 fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
     for template in &TEMPLATES {
         let config = template.config("");
-        let system = System::of(config.clone());
-        assert!(system.kept.is_empty(), "{}", template.key);
+        let system = System::from_config(config.clone());
+        assert!(system.uneditable_paths.is_empty(), "{}", template.key);
         assert_eq!(config.notes(), Vec::new(), "{}", template.key);
         assert!(system.goal.is_some(), "{}", template.key);
     }
@@ -100,7 +100,7 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
 fn settings_without_a_control_are_listed() {
     let text = "{version: 1, nodes: [{memory: 2}], network: {loss: 0.1}, policies: {binding: late}, script: [{at: 1, heal: all}],
         workload: [{priority: 2, tasks: [{arrival: 0, work: 1}]}]}";
-    let paths = System::of(RunConfig::parse(text).unwrap()).kept;
+    let paths = System::from_config(RunConfig::parse(text).unwrap()).uneditable_paths;
     assert_eq!(
         paths,
         ["network", "policies.binding", "nodes.0.memory", "workload.0.priority", "workload.0.tasks", "script"]
@@ -109,12 +109,12 @@ fn settings_without_a_control_are_listed() {
 
 #[test]
 fn utilisation_law_matches_the_measured_load() {
-    let config = after(1, &[Edit::typed("until", "20s")]);
-    let system = System::of(config.clone());
+    let config = edited_template(1, &[Edit::typed("until", "20s")]);
+    let system = System::from_config(config.clone());
     let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
     assert_eq!(title, "Offered load: 90 %");
     assert_eq!(lines[1..], ["20 ms here + 2 ms cache + 20 % × 25 ms database", "400 /s × 27 ms = 10.8 of 12 workers."]);
-    let load = TierLoad::of(&system, &finished(&config).view());
+    let load = TierLoad::measure(&system, &run_to_end(&config).view());
     for (measured, predicted) in load.utilisations.iter().zip([0.9, 0.2, 0.4]) {
         assert!((measured - predicted).abs() < 0.04, "{measured} {predicted}");
     }
@@ -123,19 +123,19 @@ fn utilisation_law_matches_the_measured_load() {
 
 #[test]
 fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
-    let config = after(1, &[Edit::typed("until", "5s"), Edit::typed("nodes.2.cpu", "1")]);
-    let load = TierLoad::of(&System::of(config.clone()), &finished(&config).view());
+    let config = edited_template(1, &[Edit::typed("until", "5s"), Edit::typed("nodes.2.cpu", "1")]);
+    let load = TierLoad::measure(&System::from_config(config.clone()), &run_to_end(&config).view());
     assert!(load.utilisations[0] > 0.95);
     assert_eq!(load.bottleneck(), Some(2));
 }
 
 #[test]
 fn every_shape_keeps_the_mean() {
-    let config = after(0, &[]);
-    let system = System::of(config.clone());
+    let config = edited_template(0, &[]);
+    let system = System::from_config(config.clone());
     let shapes = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
     for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
-        let system = System::of(edited(&config, &edit).unwrap());
+        let system = System::from_config(edited(&config, &edit).unwrap());
         let load =
             system.rates[0].unwrap() * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
         assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
@@ -148,11 +148,11 @@ fn every_shape_keeps_the_mean() {
 
 #[test]
 fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
-    let config = after(0, &[Edit::typed("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
-    let world = finished(&config);
+    let config = edited_template(0, &[Edit::typed("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
+    let world = run_to_end(&config);
     let view = world.view();
-    assert_eq!(System::of(config.clone()).kept, [""; 0]);
-    let busy = TierLoad::of(&System::of(config.clone()), &view).utilisations[0];
+    assert_eq!(System::from_config(config.clone()).uneditable_paths, [""; 0]);
+    let busy = TierLoad::measure(&System::from_config(config.clone()), &view).utilisations[0];
     assert!((0.15..0.6).contains(&busy), "{busy}");
     assert!(view.containers.len() <= 2, "{}", view.containers.len());
     assert!(expect::measured(&view, &world, "clients.failed") < Some(5.0));
@@ -160,7 +160,7 @@ fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
 
 #[test]
 fn a_call_that_skips_a_column_has_a_slot_in_it() {
-    let system = System::of(after(1, &[Edit::Calls(1, vec![Call::to("database")])]));
+    let system = System::from_config(edited_template(1, &[Edit::Calls(1, vec![Call::to("database")])]));
     let columns = columns(&system);
     assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
     assert_eq!(columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(), [[0.75, 0.5], [0.25, 0.5]]);
@@ -169,7 +169,7 @@ fn a_call_that_skips_a_column_has_a_slot_in_it() {
 
 #[test]
 fn bad_edits_are_refused_and_typed_text_stays_one_value() {
-    let config = after(1, &[]);
+    let config = edited_template(1, &[]);
     let error_message = |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
     assert!(error_message(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
     assert!(error_message(Edit::Rename(1, "web".to_owned())).contains("already"));
@@ -179,11 +179,11 @@ fn bad_edits_are_refused_and_typed_text_stays_one_value() {
 
 #[test]
 fn faults_are_removed_or_renamed_with_their_tier() {
-    let node = System::of(after(1, &[])).tiers[2].first_replica.clone().unwrap();
+    let node = System::from_config(edited_template(1, &[])).tiers[2].first_replica.clone().unwrap();
     let fault = Edit::Fault(None, Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }));
-    let renamed = System::of(after(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
+    let renamed = System::from_config(edited_template(1, &[fault.clone(), Edit::Rename(2, "store".to_owned())]));
     assert_eq!(renamed.faults[0].node, "store1");
-    let config = after(1, &[fault, Edit::Remove(2)]);
+    let config = edited_template(1, &[fault, Edit::Remove(2)]);
     assert_eq!(config.scenario.script.len(), 0);
     assert_eq!(config.scenario.nodes.len(), 2);
 }

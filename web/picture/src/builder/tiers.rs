@@ -1,7 +1,7 @@
 //! Structural edits of a system: adding, removing and renaming tiers, and setting their calls and autoscalers.
 
 use super::fault::Fault;
-use super::system::{System, TIER_LABEL, Tier, is_own_service};
+use super::system::{System, TIER_LABEL, Tier, is_builder_service};
 use switchyard::clock::Duration;
 use switchyard::scenario::{Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text};
 
@@ -30,7 +30,7 @@ fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call)
 }
 
 /// Adds a tier label to the node groups of `tier`, and returns the label's key.
-/*>>add_tier_label*/ fn label(scenario: &mut Scenario, tier: &Tier) -> String {
+fn add_tier_label(scenario: &mut Scenario, tier: &Tier) -> String {
     let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
     tier.groups.iter().for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
     key
@@ -47,14 +47,16 @@ fn tidy_labels(scenario: &mut Scenario) {
     }
     let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
     let used_keys: Vec<_> = selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
-    nodes.iter_mut().for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key)));
+    nodes
+        .iter_mut()
+        .for_each(|spec| spec.labels.retain(|key, _| !key.starts_with(TIER_LABEL) || used_keys.contains(key)));
 }
 
 /// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last workload source.
 pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_front: bool) {
     let scenario = &mut config.scenario;
-    for tier in system.tiers.iter().filter(|tier| tier.is_open) {
-        let selector = format!("{}={MEMBER}", label(scenario, tier));
+    for tier in system.tiers.iter().filter(|tier| tier.uses_all_workers) {
+        let selector = format!("{}={MEMBER}", add_tier_label(scenario, tier));
         tier.sources.iter().for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
     // Use letters, because a name that ends with a digit could clash with a replica of another tier.
@@ -107,7 +109,9 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
     let scenario = &mut config.scenario;
     let mut old = scenario.workload.remove(source);
     let first_callee = scenario.workload.iter_mut().find(|it| calls.first().is_some_and(|call| call.class == it.class));
-    if let Some(first_callee) = first_callee.filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0) {
+    if let Some(first_callee) =
+        first_callee.filter(|first_callee| first_callee.arrivals.is_none() && system.graph.depths[source] == 0)
+    {
         swap_clients(&mut old, first_callee);
     }
     let others = || (0..).zip(&system.tiers).filter(|(other_index, _)| *other_index != index).map(|(_, other)| other);
@@ -145,7 +149,8 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     let Some(spec) = scenario.nodes.iter_mut().find(|spec| spec.name.as_ref() == Some(&old)) else { return };
     spec.name = Some(new.to_owned());
     let is_member = |name: &str| name.strip_prefix(&old).is_some_and(|rest| rest.bytes().all(|b| b.is_ascii_digit()));
-    let source_selectors = scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
+    let source_selectors =
+        scenario.workload.iter_mut().flat_map(|source| &mut source.nodes).filter(|name| is_member(name));
     let step_selectors = scenario.script.iter_mut().filter_map(|step| step.input.selector_mut(&is_member));
     source_selectors.chain(step_selectors).for_each(|name| name.replace_range(..old.len(), new));
 }
@@ -157,7 +162,7 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
     match (tier.autoscaler, tier.sources.first(), tier.groups.first()) {
         (Some(index), ..) if !is_on => {
             let name = autoscale.services.remove(index).service;
-            if scenario.services.iter().any(|service| service.name == name && is_own_service(service)) {
+            if scenario.services.iter().any(|service| service.name == name && is_builder_service(service)) {
                 scenario.services.retain(|service| service.name != name);
             } else {
                 config.additions.source_mut(tier.sources[0]).served_by = Some(name);
@@ -171,7 +176,7 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
             let replicas = tier.workers.len();
             let name = served.as_deref().map_or_else(|| class.clone(), quoted);
             if served.is_none() {
-                let key = quoted(&label(scenario, tier));
+                let key = quoted(&add_tier_label(scenario, tier));
                 let cpu = scenario.nodes[group].cpu;
                 let text = format!(
                     "{{name: {name}, image: {{name: {name}}}, replicas: {replicas}, requests: {{cpu: {cpu}}}, node_selector: {{{key}: {MEMBER}}}}}"

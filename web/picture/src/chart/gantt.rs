@@ -29,7 +29,7 @@ pub struct Window {
 
 impl Window {
     /// Returns the whole timeline, or, if it has too many `bars`, a window around `now` that holds a readable number of them.
-    /*>>around*/ pub fn of(now: Time, timeline_end: Time, bars: usize) -> Self {
+    pub fn around(now: Time, timeline_end: Time, bars: usize) -> Self {
         if bars <= BARS_MAX {
             return Self { from: Time::ZERO, to: timeline_end };
         }
@@ -54,7 +54,7 @@ impl Window {
 /// Returns the window to show and the spans that overlap it.
 pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
     let timeline_end = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
-    let window = Window::of(frame.view.now, timeline_end, spans.len());
+    let window = Window::around(frame.view.now, timeline_end, spans.len());
     (window, spans.iter().filter(|span| window.shows(span)).collect())
 }
 
@@ -168,7 +168,7 @@ impl Gantt<'_> {
                     has_outage = true;
                 }
                 if from >= self.now && svg.count() > first_element {
-                    svg.gather(first_element, future());
+                    svg.group_from(first_element, future());
                 }
             }
         }
@@ -193,7 +193,7 @@ impl Gantt<'_> {
             bars.add(svg, area, style(span));
             if let Some(group) = self.group {
                 std::mem::take(&mut bars).finish(svg);
-                svg.gather(first_element, group(span));
+                svg.group_from(first_element, group(span));
             }
             // A bar that the playhead divides is labelled on its longer part.
             let is_longer =
@@ -231,7 +231,7 @@ mod tests {
 
     #[test]
     fn a_short_run_is_shown_whole() {
-        let window = Window::of(Time(3_000_000), Time(60_000_000), 100);
+        let window = Window::around(Time(3_000_000), Time(60_000_000), 100);
         assert_eq!(window, Window { from: Time(0), to: Time(60_000_000) });
         assert_eq!(window.percent(Time(15_000_000)), 25.0);
         assert_eq!(window.percent(Time(90_000_000)), 100.0);
@@ -239,7 +239,7 @@ mod tests {
 
     #[test]
     fn a_long_run_is_shown_in_steps_around_now() {
-        let window_at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS_MAX);
+        let window_at = |now| Window::around(Time(now), Time(600_000_000), 10 * BARS_MAX);
         assert_eq!(window_at(301_000_000), window_at(318_000_000));
         assert!(window_at(301_000_000).from <= Time(301_000_000));
         assert!(window_at(301_000_000).to > Time(301_000_000));

@@ -37,7 +37,7 @@ pub struct Chart {
 }
 
 impl Line {
-    /*>>new*/ pub fn of(style: usize, name: Option<Text>, values: &[f32]) -> Self {
+    pub fn new(style: usize, name: Option<Text>, values: &[f32]) -> Self {
         Self { style, name, values: values.iter().copied().map(f64::from).collect() }
     }
 
@@ -78,11 +78,13 @@ impl Chart {
     }
 
     fn series(&self, lang: Lang) -> Vec<Series<'static>> {
-        let group_size = ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
+        let group_size =
+            ((self.axis_end.0 as f64 / self.bucket_width.0.max(1) as f64 / self.buckets_max) as usize).max(1);
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
         let series = |line: &Line| {
-            let points = bucket_points(downsample(&line.values, group_size), Duration(self.bucket_width.0 * group_size as u64));
+            let points =
+                bucket_points(downsample(&line.values, group_size), Duration(self.bucket_width.0 * group_size as u64));
             Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
         };
         self.lines.iter().map(series).collect()
@@ -115,11 +117,14 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
         Line { style, name: Some(name), values }
     };
     let latency = &series.latency;
-    let percentiles =
-        vec![percentile_line(0, Text::Median, &latency.p50), percentile_line(1, Text::P95, &latency.p95), percentile_line(2, Text::P99, &latency.p99)];
+    let percentiles = vec![
+        percentile_line(0, Text::Median, &latency.p50),
+        percentile_line(1, Text::P95, &latency.p95),
+        percentile_line(2, Text::P99, &latency.p99),
+    ];
     let tasks =
-        vec![Line::of(1, Some(Text::Waiting), &series.waiting), Line::of(0, Some(Text::Running), &series.running)];
-    let busy = vec![Line::of(0, None, &series.busy)];
+        vec![Line::new(1, Some(Text::Waiting), &series.waiting), Line::new(0, Some(Text::Running), &series.running)];
+    let busy = vec![Line::new(0, None, &series.busy)];
     let done = Line { style: 0, name: None, values: series.completed.iter().copied().map(f64::from).collect() };
     let done = vec![done.per_second(series.width)];
     [
@@ -141,7 +146,7 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
 /// Returns the charts for the run's clients and its failure detector.
 pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart> {
     let suspicion = |trend: &Trend| {
-        let lines = trend.lines.iter().map(|line| Line::of(0, None, line)).collect();
+        let lines = trend.lines.iter().map(|line| Line::new(0, None, line)).collect();
         Chart { y_max: Some(1.0), buckets_max: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, axis_end) }
     };
     let requests = metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end));
@@ -149,7 +154,7 @@ pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart>
 }
 
 pub fn requests_chart(trend: &Trend, axis_end: Time) -> Chart {
-    let line = |style, name, index: usize| Line::of(style, Some(name), &trend.lines[index]).per_second(trend.width);
+    let line = |style, name, index: usize| Line::new(style, Some(name), &trend.lines[index]).per_second(trend.width);
     let lines = vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
     Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, axis_end) }
 }

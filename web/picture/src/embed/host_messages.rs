@@ -49,11 +49,12 @@ pub fn parse_command(verb: &str, argument: &str) -> Result<HostCommand, String> 
         "pause" => Ok(HostCommand::Pause),
         "reset" => Ok(HostCommand::Reset),
         "state" => Ok(HostCommand::State),
-        "seek" => {
-            argument.parse::<Duration>().map(|at| HostCommand::Seek(Time(at.0))).map_err(|error| format!("seek: {error}"))
-        }
+        "seek" => argument
+            .parse::<Duration>()
+            .map(|at| HostCommand::Seek(Time(at.0)))
+            .map_err(|error| format!("seek: {error}")),
         "vary" => Ok(HostCommand::LoadVariant(argument.to_owned())),
-        "theme" => Ok(HostCommand::Theme(Theme::of_key(argument))),
+        "theme" => Ok(HostCommand::Theme(Theme::from_key(argument))),
         "act" => {
             from_text(argument).map(|input| HostCommand::Act(Box::new(input))).map_err(|error| format!("act: {error}"))
         }

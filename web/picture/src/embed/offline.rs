@@ -48,7 +48,8 @@ impl OfflinePage<'_> {
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());
         let mut rest = template;
         for (placeholder, value) in placeholders {
-            let (before, after) = rest.split_once(placeholder).ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
+            let (before, after) =
+                rest.split_once(placeholder).ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
             out += before;
             out += &value;
             rest = after;
@@ -73,7 +74,7 @@ mod tests {
     use switchyard::clock::Time;
     use switchyard::scenario::Scenario;
 
-    /*>>TEST_TEMPLATE*/ const GAPS: &str = "<html lang={{LANG}} data-embed=\"{{QUERY}}\" data-site=\"{{SITE}}\"><title>{{TITLE}}</title><h1>{{NAME}}</h1>\
+    const TEST_TEMPLATE: &str = "<html lang={{LANG}} data-embed=\"{{QUERY}}\" data-site=\"{{SITE}}\"><title>{{TITLE}}</title><h1>{{NAME}}</h1>\
         <img src=\"{{PICTURE}}\" alt=\"{{ALT}}\"><p>{{WORDS}}</p>";
 
     #[test]
@@ -81,7 +82,7 @@ mod tests {
         let has_interpreter = |field: &str, value: &str| {
             let options = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
             let offline = OfflinePage { options: &options, lang: Lang::En, title: "", svg: "", site: "" };
-            offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
+            offline.fill(&format!("{TEST_TEMPLATE}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
         assert!(has_interpreter("exercise", "write-queues"));
         assert!(!has_interpreter("scenario", "convoy-fcfs"));
@@ -100,7 +101,7 @@ mod tests {
             svg: &svg,
             site: "https://a.b/",
         };
-        let file = offline.fill(GAPS).unwrap();
+        let file = offline.fill(TEST_TEMPLATE).unwrap();
         assert!(file.starts_with("<html lang=zh-CN data-embed=\"scenario=version%3A+1%0A"), "{file}");
         assert!(file.contains("<title>&lt;/title&gt;&lt;b&gt;{{ALT}}&quot;</title>"), "{file}");
         assert!(!file.contains("<script"), "{file}");

@@ -167,43 +167,46 @@ mod tests {
 
     /// The start tags of a page, and the text between them.
     #[derive(Default)]
-    /*>>ParsedHtml*/ struct Seen {
+    struct ParsedHtml {
         tags: RefCell<Vec<Tag>>,
-        /*>>text*/ words: RefCell<String>,
+        text: RefCell<String>,
     }
 
-    impl TokenSink for Seen {
+    impl TokenSink for ParsedHtml {
         type Handle = ();
 
         fn process_token(&self, token: Token, _line: u64) -> TokenSinkResult<()> {
             match token {
                 Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
-                    let attributes = tag.attrs.iter().map(|attribute| (attribute.name.local.to_string(), attribute.value.to_string()));
+                    let attributes = tag
+                        .attrs
+                        .iter()
+                        .map(|attribute| (attribute.name.local.to_string(), attribute.value.to_string()));
                     self.tags.borrow_mut().push((tag.name.to_string(), attributes.collect()));
                 }
-                Token::CharacterTokens(text) => self.words.borrow_mut().push_str(&text),
+                Token::CharacterTokens(text) => self.text.borrow_mut().push_str(&text),
                 _ => {}
             }
             TokenSinkResult::Continue
         }
     }
 
-    /*>>parse_html*/ fn seen(markup: &str) -> Seen {
+    fn parse_html(markup: &str) -> ParsedHtml {
         let input = BufferQueue::default();
         input.push_back(StrTendril::from(markup));
-        let tokenizer = Tokenizer::new(Seen::default(), Default::default());
+        let tokenizer = Tokenizer::new(ParsedHtml::default(), Default::default());
         let _ = tokenizer.feed(&input);
         tokenizer.end();
         tokenizer.sink
     }
 
-    /*>>options_for*/ fn wanted(scenario: &str) -> EmbedOptions {
+    fn options_for(scenario: &str) -> EmbedOptions {
         EmbedOptions::read(|key| (key == "scenario").then(|| scenario.to_owned())).unwrap()
     }
 
     #[test]
     fn snippet_is_short_and_omits_defaults() {
-        let options = wanted("leader-crash");
+        let options = options_for("leader-crash");
         let snippet = Snippet {
             form: SnippetForm::Element,
             options: &options,
@@ -229,7 +232,7 @@ mod tests {
         assert_eq!(data_url("<svg/>"), "data:image/svg+xml;base64,PHN2Zy8+");
     }
 
-    /*>>hostile_text*/ fn hostile() -> impl Strategy<Value = String> {
+    fn hostile_text() -> impl Strategy<Value = String> {
         let piece = prop_oneof![
             "[^\\x00]{0,12}",
             "[\"'<>&`= \\r\\n\\t#%+;]{1,8}",
@@ -250,9 +253,9 @@ mod tests {
         #![proptest_config(ProptestConfig::with_cases(2_000))]
         #[test]
         fn arbitrary_text_is_escaped_and_round_trips(
-            scenario in hostile(),
-            title in hostile(),
-            open in hostile(),
+            scenario in hostile_text(),
+            title in hostile_text(),
+            open in hostile_text(),
             form in proptest::sample::select(SnippetForm::ALL.to_vec()),
             panel in proptest::sample::select(vec!["stage", "gantt", "stage,lanes"]),
             has_extras in any::<bool>(),
@@ -273,9 +276,9 @@ mod tests {
             let markup = snippet.markup();
             // An empty line would end the block in Markdown.
             prop_assert!(!markup.contains("\n\n") && markup.lines().all(|line| !line.trim().is_empty()), "{}", markup);
-            let parsed = seen(&markup);
+            let parsed = parse_html(&markup);
             let text = if form == SnippetForm::Element && !scenario.starts_with("./") { title.trim() } else { "" };
-            prop_assert_eq!(parsed.words.borrow().trim().to_owned(), text);
+            prop_assert_eq!(parsed.text.borrow().trim().to_owned(), text);
             let tags = parsed.tags.borrow();
             for (tag, attributes) in &*tags {
                 let value = |name: &str| attributes.iter().find(|pair| pair.0 == name).map(|pair| pair.1.clone());

@@ -45,12 +45,13 @@ impl Chip {
     /// Returns the chip with its age set to [`Self::ABANDONED`] if the task's client has given up.
     #[must_use]
     pub fn mark_abandoned(self, view: &View) -> Self {
-        let is_abandoned = view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
+        let is_abandoned =
+            view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
         Self { age: if is_abandoned { Self::ABANDONED } else { self.age }, ..self }
     }
 
     /// Creates the chip for `task` at time `now`.
-    /*>>new*/ pub fn of(task: &TaskView, now: Time) -> Self {
+    pub fn new(task: &TaskView, now: Time) -> Self {
         let wait_ratio = now.since(task.since).0 / task.work.0.max(1);
         let age = if wait_ratio >= 6 { 2 } else { u8::from(wait_ratio >= 2) };
         Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, age }
@@ -123,7 +124,7 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
 
 impl WorkerModel {
     /// Creates the model of `worker`, truncating its lists to fit `space`.
-    /*>>new*/ pub fn of(worker: &WorkerView, view: &View, space: CardSpace, unreachable_label: Option<String>) -> Self {
+    pub fn new(worker: &WorkerView, view: &View, space: CardSpace, unreachable_label: Option<String>) -> Self {
         let now = view.now;
         let containers = view.containers.iter().filter(|container| container.node == Some(worker.id));
         let used = |resource: usize| {
@@ -144,7 +145,7 @@ impl WorkerModel {
                 .running
                 .iter()
                 .take(space.bars)
-                .map(|task| Chip { age: 0, ..Chip::of(task, now) }.mark_abandoned(view))
+                .map(|task| Chip { age: 0, ..Chip::new(task, now) }.mark_abandoned(view))
                 .collect(),
             running_count: worker.running.len(),
             waiting: worker
@@ -152,10 +153,10 @@ impl WorkerModel {
                 .tasks
                 .iter()
                 .take(space.slots)
-                .map(|task| Chip::of(task, now).mark_abandoned(view))
+                .map(|task| Chip::new(task, now).mark_abandoned(view))
                 .collect(),
             waiting_count: worker.queue.length,
-            blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::of(&blocked.task, now) }).collect(),
+            blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::new(&blocked.task, now) }).collect(),
             slots: limit.min(space.slots),
             shows_names: view.classes.is_empty() && containers.clone().count() <= space.names,
             container_count: (!view.services.is_empty()).then(|| containers.clone().count()),
@@ -228,10 +229,10 @@ mod tests {
             demand: [1.0, 0.0, 0.0],
             attempt: 1,
         };
-        let age = |now| Chip::of(&task, Time(now)).age;
+        let age = |now| Chip::new(&task, Time(now)).age;
         assert_eq!(age(2_000_000), 0);
         assert_eq!(age(5_000_000), 1);
         assert_eq!(age(13_000_000), 2);
-        assert_eq!(Chip::of(&task, Time(0)).class, 1);
+        assert_eq!(Chip::new(&task, Time(0)).class, 1);
     }
 }

@@ -17,7 +17,7 @@ pub struct Item {
     /// The index of the item's layer, which must come after the layers of all its dependencies.
     pub layer: usize,
     /// The indexes of the items that this item depends on.
-    /*>>dependencies*/ pub needs: Vec<usize>,
+    pub dependencies: Vec<usize>,
 }
 
 /// The dimensions of the layout, in pixels.
@@ -82,9 +82,9 @@ pub struct Layers {
 
 impl Layers {
     /// Lays out `items`.
-    /*>>new*/ pub fn of(items: &[Item], sizes: Sizes) -> Self {
+    pub fn new(items: &[Item], sizes: Sizes) -> Self {
         let slots = slots(items, sizes.rows);
-        let has_no_edges = items.iter().all(|item| item.needs.is_empty());
+        let has_no_edges = items.iter().all(|item| item.dependencies.is_empty());
         let (along, across) = sizes.extents();
         let breadth = |slot: &Slot| match slot {
             Slot::Box(_) => across + sizes.gap,
@@ -98,7 +98,8 @@ impl Layers {
         for (layer_index, layer) in slots.iter().enumerate() {
             // Short layers are centred, unless there are no dependencies.
             let start = MARGIN + layer_index as u32 * (along + sizes.layer_gap);
-            let mut offset = MARGIN + if has_no_edges { 0 } else { max_breadth.saturating_sub(layer_breadth(layer)) / 2 };
+            let mut offset =
+                MARGIN + if has_no_edges { 0 } else { max_breadth.saturating_sub(layer_breadth(layer)) / 2 };
             for slot in layer {
                 match *slot {
                     Slot::Box(index) => corners[index] = (start, offset),
@@ -122,8 +123,9 @@ impl Layers {
     /// Returns the number of boxes and lanes that a layout of `items` would have.
     pub fn slot_count(items: &[Item]) -> usize {
         let lanes = |item: &Item| {
-            let crossed_layers = |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
-            item.needs.iter().map(crossed_layers).sum::<usize>()
+            let crossed_layers =
+                |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
+            item.dependencies.iter().map(crossed_layers).sum::<usize>()
         };
         items.iter().map(lanes).sum::<usize>() + items.len()
     }
@@ -188,7 +190,7 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     let mut layers: Vec<Vec<Slot>> = vec![Vec::new(); count];
     for (index, item) in items.iter().enumerate() {
         layers[item.layer].push(Slot::Box(index));
-        for from in &item.needs {
+        for from in &item.dependencies {
             let crossed_layers = items.get(*from).map_or(item.layer, |from| from.layer + 1)..item.layer;
             crossed_layers.for_each(|layer_index| layers[layer_index].push(Slot::Lane(*from, index)));
         }
@@ -203,10 +205,11 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
         // Barycentre heuristic: each slot prefers the mean position of its dependencies.
         let preferred_position = |slot: &Slot| match *slot {
             Slot::Lane(from, to) => predecessor_position(from, to),
-            Slot::Box(index) if items[index].needs.is_empty() => index as f64 / items.len() as f64,
+            Slot::Box(index) if items[index].dependencies.is_empty() => index as f64 / items.len() as f64,
             Slot::Box(index) => {
-                let dependencies = &items[index].needs;
-                dependencies.iter().map(|from| predecessor_position(*from, index)).sum::<f64>() / dependencies.len() as f64
+                let dependencies = &items[index].dependencies;
+                dependencies.iter().map(|from| predecessor_position(*from, index)).sum::<f64>()
+                    / dependencies.len() as f64
             }
         };
         let mut preferences: Vec<(f64, Slot)> = layer.iter().map(|slot| (preferred_position(slot), *slot)).collect();
@@ -235,7 +238,7 @@ fn lines(
             let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
             lane.copied().unwrap_or(corners[*from]).1
         };
-        let mut dependencies = item.needs.clone();
+        let mut dependencies = item.dependencies.clone();
         dependencies.order_by_key(|from| (incoming_offset(from), *from));
         let count = dependencies.len() as u32;
         for (row, from) in dependencies.into_iter().enumerate() {
@@ -269,7 +272,12 @@ fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
             data += &format!("L{}", format_point((b, other)));
         } else {
             let bend = b.saturating_sub(a) / 2;
-            data += &format!("C{} {} {}", format_point((a + bend, row)), format_point((b - bend, other)), format_point((b, other)));
+            data += &format!(
+                "C{} {} {}",
+                format_point((a + bend, row)),
+                format_point((b - bend, other)),
+                format_point((b, other))
+            );
         }
     }
     data
@@ -293,22 +301,23 @@ mod tests {
     fn items(text: &str) -> Vec<Item> {
         let item = |text: &str| {
             let (layer, dependencies) = text.split_once(':').unwrap_or((text, ""));
-            let dependencies = dependencies.split(',').filter(|need| !need.is_empty()).map(|need| need.parse().unwrap());
-            Item { layer: layer.parse().unwrap(), needs: dependencies.collect() }
+            let dependencies =
+                dependencies.split(',').filter(|need| !need.is_empty()).map(|need| need.parse().unwrap());
+            Item { layer: layer.parse().unwrap(), dependencies: dependencies.collect() }
         };
         text.split(' ').map(item).collect()
     }
 
-    /*>>FOUR_ITEMS*/ const FOUR: &str = "1:1,2 0 0 1:2";
+    const FOUR_ITEMS: &str = "1:1,2 0 0 1:2";
 
     #[test]
     fn items_are_placed_in_their_layer_near_their_dependencies() {
-        let layers = Layers::of(&items(FOUR), SIZES);
+        let layers = Layers::new(&items(FOUR_ITEMS), SIZES);
         assert_eq!(layers.layers, [vec![1, 2], vec![0, 3]]);
         assert_eq!(layers.position(3), Some(Position { x: MARGIN + 276, y: MARGIN + 58 + 14 }));
         assert_eq!(layers.width, MARGIN * 2 + 276 + 164);
         assert_eq!(layers.height, MARGIN * 2 + 2 * 58 + 14);
-        let vertical = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
+        let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
         assert_eq!(vertical.position(3), Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 }));
         assert_eq!(vertical.width, MARGIN * 2 + 2 * 164 + 14);
         assert_eq!(vertical.height, MARGIN * 2 + 2 * 58 + 112);
@@ -316,10 +325,10 @@ mod tests {
 
     #[test]
     fn neighbours_are_the_nearest_boxes_in_each_direction() {
-        let layers = Layers::of(&items(FOUR), SIZES);
+        let layers = Layers::new(&items(FOUR_ITEMS), SIZES);
         assert_eq!(layers.neighbours(1), [None, Some(0), None, Some(2)]);
         assert_eq!(layers.neighbours(3), [Some(2), None, Some(0), None]);
-        let vertical = Layers::of(&items(FOUR), Sizes { is_vertical: true, ..SIZES });
+        let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
         let label_ys: Vec<_> = vertical.lines().take(2).map(|line| line.label.1).collect();
         assert_eq!(label_ys[1] - label_ys[0], LABEL_HEIGHT, "words of two lines to one box do not run into each other");
         assert_eq!(vertical.neighbours(1), [None, Some(2), None, Some(0)]);
@@ -330,7 +339,7 @@ mod tests {
     fn a_line_that_passes_a_layer_has_a_lane_beside_its_boxes() {
         let all = items("2:1,2 0 1:1");
         assert_eq!(Layers::slot_count(&all), 4);
-        let layers = Layers::of(&all, SIZES);
+        let layers = Layers::new(&all, SIZES);
         let line = layers.lines().find(|line| (line.from, line.to) == (1, 0)).unwrap();
         let middle_box = layers.position(2).unwrap();
         let x = MARGIN + 276;
@@ -342,11 +351,11 @@ mod tests {
 
     #[test]
     fn independent_items_wrap_into_layers() {
-        let layers = Layers::of(&items("0 0 0 0"), SIZES);
+        let layers = Layers::new(&items("0 0 0 0"), SIZES);
         assert_eq!(layers.layers.iter().map(Vec::len).collect::<Vec<_>>(), [3, 1]);
         assert_eq!(layers.lines().count(), 0);
         assert_eq!(layers.position(3).map(|position| position.y), Some(MARGIN), "from the top");
-        assert_eq!(Layers::of(&[], SIZES).lines().count(), 0);
+        assert_eq!(Layers::new(&[], SIZES).lines().count(), 0);
     }
 
     #[test]

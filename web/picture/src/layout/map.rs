@@ -26,7 +26,7 @@ pub struct MapLayout {
 
 impl MapLayout {
     /// Lays out the workers with the largest tiles that fit. Workers are grouped by region, and regions are stacked vertically.
-    /*>>new*/ pub fn of<'a>(workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>, width: f64, height: f64) -> Self {
+    pub fn new<'a>(workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>, width: f64, height: f64) -> Self {
         let workers: Vec<_> = workers.collect();
         let mut regions: Vec<(RegionId, &str, Vec<usize>)> = Vec::new();
         for (index, (_, region, name)) in workers.iter().enumerate() {
@@ -119,7 +119,7 @@ impl Heat {
     }
 
     /// Returns the load level of `worker`.
-    /*>>from_worker*/ pub fn of(worker: &WorkerView) -> Self {
+    pub fn from_worker(worker: &WorkerView) -> Self {
         let waiting = worker.queue.length as f64 / worker.capacity[0].max(1.0);
         if worker.health == Health::Crashed {
             Self::Down
@@ -146,17 +146,18 @@ impl Tile {
 mod tests {
     use super::*;
 
-    /*>>map_layout*/ fn plan(counts: &[u16], width: f64, height: f64) -> MapLayout {
+    fn map_layout(counts: &[u16], width: f64, height: f64) -> MapLayout {
         let names = ["eu", "us", "ap"];
         let workers = counts.iter().enumerate().flat_map(|(region, count)| (0..*count).map(move |n| (region, n)));
-        let workers = workers.enumerate().map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
-        MapLayout::of(workers, width, height)
+        let workers =
+            workers.enumerate().map(|(id, (region, _))| (NodeId(id as u16), RegionId(region as u16), names[region]));
+        MapLayout::new(workers, width, height)
     }
 
     #[test]
     fn every_tile_fits_and_none_covers_another() {
         for counts in [&[60][..], &[500], &[5_000], &[400, 30, 1_200]] {
-            let layout = plan(counts, 300.0, 340.0);
+            let layout = map_layout(counts, 300.0, 340.0);
             assert!(
                 layout.tiles.iter().all(|tile| tile.x + tile.size <= 300.1 && tile.y + tile.size <= 340.1),
                 "{counts:?}"
@@ -170,11 +171,14 @@ mod tests {
 
     #[test]
     fn neighbour_moves_to_adjacent_tiles() {
-        let layout = plan(&[100], 100.0, 100.0);
+        let layout = map_layout(&[100], 100.0, 100.0);
         assert_eq!(layout.tiles[0].size, 10.0);
         assert_eq!(layout.neighbour(None, 1, 0), Some(NodeId(0)));
         let neighbour = |from, columns, rows| layout.neighbour(Some(NodeId(from)), columns, rows).map(|id| id.0);
-        assert_eq!([neighbour(0, 1, 0), neighbour(0, 0, 1), neighbour(11, -1, 0), neighbour(11, 0, -1)], [Some(1), Some(10), Some(10), Some(1)]);
+        assert_eq!(
+            [neighbour(0, 1, 0), neighbour(0, 0, 1), neighbour(11, -1, 0), neighbour(11, 0, -1)],
+            [Some(1), Some(10), Some(10), Some(1)]
+        );
         assert_eq!([neighbour(0, -1, 0), neighbour(99, 0, 1)], [Some(0), Some(99)]);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::frame::Frame;
 use crate::numbers::{self, format_decimal, format_duration};
-use crate::race::letter;
+use crate::race::lane_letter;
 use crate::text::{Lang, Text, param_name, phrase, policy_name};
 use crate::wording::invariant_text;
 use crate::wording::vocabulary::{Vocabulary, profile};
@@ -12,17 +12,18 @@ use switchyard::policy::{Family as _, Value};
 use switchyard::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeFigures};
 
 // Row indexes of `ROSETTA`, the table of what each protocol calls the same concept.
-/*>>TERM_ROW*/ const PERIOD: usize = 0;
-/*>>LEADER_ROW*/ const LEADS: usize = 1;
-/*>>ELECTION_ROW*/ const ASKS: usize = 4;
-/*>>UNCOMMITTED_ENTRIES_ROW*/ const LEFT_OPEN: usize = 6;
-/*>>REPLICATION_ROW*/ const REPLICATES: usize = 7;
-/*>>COMMIT_ROW*/ const COMMITTED: usize = 8;
-/*>>MESSAGES_ROW*/ const MESSAGES: usize = 9;
-/*>>ROUND_TRIPS_ROW*/ const ROUND_TRIPS: usize = 10;
-/*>>DISK_WRITES_ROW*/ const DISK_WRITES: usize = 11;
+const TERM_ROW: usize = 0;
+const LEADER_ROW: usize = 1;
+const ELECTION_ROW: usize = 4;
+const UNCOMMITTED_ENTRIES_ROW: usize = 6;
+const REPLICATION_ROW: usize = 7;
+const COMMIT_ROW: usize = 8;
+const MESSAGES_ROW: usize = 9;
+const ROUND_TRIPS_ROW: usize = 10;
+const DISK_WRITES_ROW: usize = 11;
 /// The rows that are updated as the run plays.
-/*>>LIVE_ROWS*/ const LIVE: [usize; 6] = [PERIOD, LEADS, ASKS, LEFT_OPEN, REPLICATES, COMMITTED];
+const LIVE_ROWS: [usize; 6] =
+    [TERM_ROW, LEADER_ROW, ELECTION_ROW, UNCOMMITTED_ENTRIES_ROW, REPLICATION_ROW, COMMIT_ROW];
 
 /// The time for which a commit is marked as having just happened.
 const RECENT: Duration = Duration::from_millis(20);
@@ -57,11 +58,11 @@ pub fn format_short_time(value: f64) -> String {
     text.replace(' ', "\u{a0}")
 }
 
-/*>>text_cell*/ fn plain(text: impl Into<String>) -> Cell {
+fn text_cell(text: impl Into<String>) -> Cell {
     Cell { text: text.into(), ..Cell::default() }
 }
 
-/*>>probe_metrics*/ fn probe(lane: &Frame) -> ProbeFigures {
+fn probe_metrics(lane: &Frame) -> ProbeFigures {
     lane.view.metrics.probe.unwrap_or_default()
 }
 
@@ -73,7 +74,7 @@ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
         let name = entry.map_or("", |entry| policy_name::<Consensus>(lang, entry));
         match lanes.iter().filter(|other| key(other) == key(lane)).count() {
             1 => name.to_owned(),
-            _ => format!("{name} {}", letter(index)),
+            _ => format!("{name} {}", lane_letter(index)),
         }
     };
     lanes.iter().enumerate().map(name).collect()
@@ -81,7 +82,7 @@ pub fn lane_names(lanes: &[Frame], lang: Lang) -> Vec<String> {
 
 /// Returns the time since the fault of the lane's leader, or `None` if there was none or the lane answers again.
 fn unavailable_for(lane: &Frame) -> Option<Duration> {
-    probe(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
+    probe_metrics(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
 }
 
 /// Returns a sentence that compares the lanes, or `None` before any failover or safety violation.
@@ -90,17 +91,18 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     if let Some((name, violation)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
         return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(invariant_text(violation.invariant))]));
     }
-    lanes.iter().find_map(|lane| probe(lane).failover)?;
+    lanes.iter().find_map(|lane| probe_metrics(lane).failover)?;
     let names_where = |predicate: &dyn Fn(&Frame) -> bool| {
         let chosen = names.iter().zip(lanes).filter(|(_, lane)| predicate(lane));
         lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
-    let is_unavailable = |lane: &Frame| unavailable_for(lane).is_some() || probe(lane).unavailable;
+    let is_unavailable = |lane: &Frame| unavailable_for(lane).is_some() || probe_metrics(lane).unavailable;
     let available = names_where(&|lane| !is_unavailable(lane));
     let unavailable = names_where(&is_unavailable);
-    let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
+    let outages = || lanes.iter().map(|lane| probe_metrics(lane).last_outage);
     let [shortest, longest] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
-    let names_with_outage = |time: &str| names_where(&|lane| format_short_time(probe(lane).last_outage) == time);
+    let names_with_outage =
+        |time: &str| names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time);
     Some(if available.is_empty() {
         lang.translate(Text::LanesWho).to_owned()
     } else if !unavailable.is_empty() {
@@ -114,17 +116,17 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
 
 /// Returns a cell that shows whether `lane` answers requests.
 pub fn status(lane: &Frame, lang: Lang) -> Cell {
-    let probe = probe(lane);
-    let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
+    let probe = probe_metrics(lane);
+    let bad = |text, value: &str| Cell { is_bad: true, ..text_cell(format!("× {}", lang.fill(text, &[value]))) };
     let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
         (Some(violation), _) => bad(Text::LaneBroken, lang.translate(invariant_text(violation.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
-        _ if probe.answered == 0 => plain(lang.translate(Text::LaneStarts)),
-        _ if probe.failover.is_some() => plain(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
-        _ => plain(format!("✓ {}", lang.translate(Text::LaneAnswers))),
+        _ if probe.answered == 0 => text_cell(lang.translate(Text::LaneStarts)),
+        _ if probe.failover.is_some() => text_cell(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
+        _ => text_cell(format!("✓ {}", lang.translate(Text::LaneAnswers))),
     }
 }
 
@@ -134,7 +136,8 @@ fn has_probe(lane: &Frame) -> bool {
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
 pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
-    let Some((Failover { fault, phases, answered }, profile)) = probe(lane).failover.zip(profile(&lane.view)) else {
+    let Some((Failover { fault, phases, answered }, profile)) = probe_metrics(lane).failover.zip(profile(&lane.view))
+    else {
         return Vec::new();
     };
     let later =
@@ -147,7 +150,8 @@ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
 /// Returns an axis length that fits every lane's failover. The length grows by doubling, so that the bars are not rescaled in every frame.
 pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
     const SCALE_MIN_US: u64 = 400_000;
-    let elapsed = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
+    let elapsed =
+        |lane: &Frame| probe_metrics(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
     Duration(
         lanes.iter().filter_map(elapsed).max().unwrap_or(0).div_ceil(SCALE_MIN_US).next_power_of_two() * SCALE_MIN_US,
     )
@@ -176,11 +180,11 @@ fn current_row(lane: &Frame) -> Option<usize> {
     let trace = lane.trace();
     let mut recent = trace.until(lane.view.next).rev().take_while(|event| lane.view.now.since(event.at) <= RECENT);
     match lane.leader() {
-        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => Some(COMMITTED),
-        Some(leader) if !leader.serving => Some(LEFT_OPEN),
-        _ if lane.view.control.iter().any(is_candidate) => Some(ASKS),
-        Some(leader) => (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATES),
-        None => Some(LEADS),
+        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => Some(COMMIT_ROW),
+        Some(leader) if !leader.serving => Some(UNCOMMITTED_ENTRIES_ROW),
+        _ if lane.view.control.iter().any(is_candidate) => Some(ELECTION_ROW),
+        Some(leader) => (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATION_ROW),
+        None => Some(LEADER_ROW),
     }
 }
 
@@ -195,22 +199,22 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         let word = row_phrase(lane, lang, row);
         let nodes = lane.view.control.iter().map(|node| &node.replica);
         let text = match row {
-            PERIOD => {
+            TERM_ROW => {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
-                format!("{word} {}", Vocabulary::of(&lane.view, lang).term_label(latest))
+                format!("{word} {}", Vocabulary::from_view(&lane.view, lang).term_label(latest))
             }
-            LEADS => lane
+            LEADER_ROW => lane
                 .leader()
                 .map_or_else(|| lang.translate(Text::NobodyYet).to_owned(), |it| format!("{word} {}", it.name)),
-            COMMITTED => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
+            COMMIT_ROW => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
             _ => word.to_owned(),
         };
         let note = if is_current { lang.translate(Text::JustNow) } else { "" };
-        Cell { is_current, note: note.to_owned(), ..plain(text) }
+        Cell { is_current, note: note.to_owned(), ..text_cell(text) }
     };
     let cells =
         |row| lanes.iter().zip(&current_rows).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
-    LIVE.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
+    LIVE_ROWS.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
 }
 
 /// Returns the costs that the probe client measured, with the values that the protocols predict. Empty if there is no probe client.
@@ -220,35 +224,38 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     }
     let measured_row = |label, cell: fn(ProbeFigures) -> Cell| Row {
         label: lang.translate(label),
-        cells: lanes.iter().map(probe).map(cell).collect(),
+        cells: lanes.iter().map(probe_metrics).map(cell).collect(),
     };
     let predicted_row = |row: usize, read: fn(&Frame) -> f64| {
         let cell = |lane| Cell {
             note: lang.fill(Text::ByRule, &[row_phrase(lane, lang, row)]),
-            ..plain(format_decimal(read(lane), 1))
+            ..text_cell(format_decimal(read(lane), 1))
         };
         Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
     };
     let outage = |lane: &Frame| {
         let timeout = lane.session().scenario().compare.as_ref().map(|it| format_short_time(it.timeout.as_secs_f64()));
         let note = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
-        Cell { note, ..plain(format_short_time(probe(lane).total_outage)) }
+        Cell { note, ..text_cell(format_short_time(probe_metrics(lane).total_outage)) }
     };
     vec![
-        measured_row(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(format_short_time(it.longest_outage)) }),
+        measured_row(Text::LongestOutage, |it| Cell {
+            is_bad: it.unavailable,
+            ..text_cell(format_short_time(it.longest_outage))
+        }),
         Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
-        predicted_row(MESSAGES, |lane| probe(lane).messages),
-        predicted_row(ROUND_TRIPS, |lane| probe(lane).round_trips),
-        predicted_row(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),
-        measured_row(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..plain(it.lost.to_string()) }),
+        predicted_row(MESSAGES_ROW, |lane| probe_metrics(lane).messages),
+        predicted_row(ROUND_TRIPS_ROW, |lane| probe_metrics(lane).round_trips),
+        predicted_row(DISK_WRITES_ROW, |lane| probe_metrics(lane).disk_writes / lane.view.control.len() as f64),
+        measured_row(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..text_cell(it.lost.to_string()) }),
     ]
 }
 
 /// Returns the rows of the terminology table that are in neither [`live_rows`] nor [`cost_rows`].
 pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
-    let is_measured = |row| (MESSAGES..=DISK_WRITES).contains(&row) && lanes.iter().any(has_probe);
-    let rows = (0..ROSETTA.len()).filter(|row| !LIVE.contains(row) && !is_measured(*row));
-    let cells = |row| lanes.iter().map(|lane| plain(row_phrase(lane, lang, row))).collect();
+    let is_measured = |row| (MESSAGES_ROW..=DISK_WRITES_ROW).contains(&row) && lanes.iter().any(has_probe);
+    let rows = (0..ROSETTA.len()).filter(|row| !LIVE_ROWS.contains(row) && !is_measured(*row));
+    let cells = |row| lanes.iter().map(|lane| text_cell(row_phrase(lane, lang, row))).collect();
     rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
 }
 
@@ -276,12 +283,10 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let format_timer = |(time, lanes): (String, Vec<_>)| {
         if lanes.len() == run.protocol_frames.len() { time } else { format!("{time} ({})", lang.list(&lanes)) }
     };
-    sentences.push(
-        lang.fill(
-            Text::Timers,
-            &[&times.into_iter().map(format_timer).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
-        ),
-    );
+    sentences.push(lang.fill(
+        Text::Timers,
+        &[&times.into_iter().map(format_timer).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
+    ));
     sentences.join(if lang == Lang::Zh { "" } else { " " })
 }
 
@@ -304,10 +309,10 @@ mod tests {
             let lanes = lanes_at("protocols-crash", millis);
             (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current_row).collect::<Vec<_>>())
         };
-        assert_eq!(state_at(500), (String::new(), vec![COMMITTED; 3]));
-        assert_eq!(state_at(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADS; 3]));
+        assert_eq!(state_at(500), (String::new(), vec![COMMIT_ROW; 3]));
+        assert_eq!(state_at(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADER_ROW; 3]));
         let expected = "Answering again: Raft and Multi-Paxos. Not yet: Zab.";
-        assert_eq!(state_at(850), (expected.to_owned(), vec![COMMITTED, COMMITTED, ASKS]));
+        assert_eq!(state_at(850), (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW]));
         assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
     }
 

@@ -52,12 +52,14 @@ pub struct ControlNodeModel {
 }
 
 impl ControlNodeModel {
-    /*>>new*/ pub fn of(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
+    pub fn new(node: &ControlView, nodes: &[ControlView], vocabulary: Vocabulary) -> Self {
         let replica = &node.replica;
         let seat_index = |id: ReplicaId| nodes.iter().position(|other| other.id == id);
-        let is_campaigning = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
+        let is_campaigning =
+            matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
         let ballots = |set: ReplicaSet, kind| {
-            let peers = set.iter().filter(|id| *id != node.id && is_campaigning).filter_map(seat_index).collect::<Vec<_>>();
+            let peers =
+                set.iter().filter(|id| *id != node.id && is_campaigning).filter_map(seat_index).collect::<Vec<_>>();
             peers.into_iter().map(move |seat_index| Ballot { seat_index, kind })
         };
         let votes = &replica.votes;
@@ -140,7 +142,7 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         return None;
     }
     let alive = || nodes.iter().filter(|node| node.health != Health::Crashed);
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
     let leader = frame.leader().filter(|leader| !leader.stale);
     let candidate =

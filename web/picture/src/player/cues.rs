@@ -55,7 +55,7 @@ impl Player {
         let mut session = self.session.borrow_mut();
         let mut watch = self.watch.clone();
         let found = loop {
-            cues.update(session.edition(), session.trace());
+            cues.update(session.revision(), session.trace());
             let next_time = cues.next_time(now);
             if next_time.is_some() && watch.is_empty() {
                 break next_time;
@@ -63,14 +63,14 @@ impl Player {
             match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH, &mut watch) {
                 Advanced::Stopped(hit) => {
                     let condition = watch.predicates().nth(hit.sentence).map(|condition| condition.text().to_owned());
-                    cues.update(session.edition(), session.trace());
+                    cues.update(session.revision(), session.trace());
                     cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
                 }
                 Advanced::Paused if !is_out_of_time() => {}
                 Advanced::Paused => break None,
                 Advanced::Arrived => {
-                    cues.update(session.edition(), session.trace());
+                    cues.update(session.revision(), session.trace());
                     break cues.next_time(now).or(Some(session.now()).filter(|end| *end > now));
                 }
             }
@@ -88,7 +88,7 @@ mod tests {
     use crate::library;
     use switchyard::scenario::Input;
 
-    /*>>presenting_player*/ fn presented(key: &str) -> Player {
+    fn presenting_player(key: &str) -> Player {
         let index = library::builtins().position(|(candidate, _)| candidate == key).unwrap();
         let mut player = Player::new(library::builtin(index).unwrap()).unwrap();
         player.set_easing(false, false, true);
@@ -97,7 +97,7 @@ mod tests {
     }
 
     /// Describes the current cue and the time in seconds. Questions have a question mark.
-    /*>>describe_cue*/ fn stands(player: &mut Player) -> String {
+    fn describe_cue(player: &mut Player) -> String {
         let frame = player.frame();
         let word = match frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic) {
             None => "start",
@@ -113,23 +113,23 @@ mod tests {
         format!("{word} {}", frame.view.now.0 / 1_000_000)
     }
 
-    /*>>visit_all_cues*/ fn course(player: &mut Player) -> Vec<String> {
-        let mut cues = vec![stands(player)];
+    fn visit_all_cues(player: &mut Player) -> Vec<String> {
+        let mut cues = vec![describe_cue(player)];
         while player.play_to_cue(true, || false) {
-            cues.push(stands(player));
+            cues.push(describe_cue(player));
         }
         cues
     }
 
     #[test]
     fn questions_precede_answers_and_cues_are_the_same_backwards() {
-        let mut player = presented("leader-crash");
-        let forward = course(&mut player);
+        let mut player = presenting_player("leader-crash");
+        let forward = visit_all_cues(&mut player);
         assert_eq!(forward[..5], ["start 0", "event 0", "leader? 6", "event 6", "leader? 16"], "{forward:?}");
-        let mut backward = vec![stands(&mut player)];
+        let mut backward = vec![describe_cue(&mut player)];
         while player.frame().view.now > Time::ZERO {
             player.back_to_cue();
-            backward.push(stands(&mut player));
+            backward.push(describe_cue(&mut player));
         }
         backward.reverse();
         assert_eq!(forward, backward);
@@ -137,29 +137,29 @@ mod tests {
 
     #[test]
     fn stop_conditions_and_manual_crashes_raise_questions() {
-        let mut player = presented("partition");
+        let mut player = presenting_player("partition");
         player.stop_when("two leaders").unwrap();
-        let forward = course(&mut player);
+        let forward = visit_all_cues(&mut player);
         assert_eq!(forward[1..5], ["event 0", "leader? 4", "stop? 4", "stop 4"], "{forward:?}");
 
-        let mut player = presented("first-election");
+        let mut player = presenting_player("first-election");
         player.seek(Time(1_000_000));
-        assert_eq!(stands(&mut player), "event 1");
+        assert_eq!(describe_cue(&mut player), "event 1");
         let leader = player.frame().leader().unwrap().name.clone();
         player.act(Input::Crash(leader)).unwrap();
         player.seek(Time(1_000_010));
-        assert_eq!(stands(&mut player), "leader? 1");
+        assert_eq!(describe_cue(&mut player), "leader? 1");
     }
 
     #[test]
     fn each_choice_among_a_few_listed_tasks_is_a_question() {
-        let forward = course(&mut presented("shortest-remaining-time"));
+        let forward = visit_all_cues(&mut presenting_player("shortest-remaining-time"));
         assert_eq!(forward[..5], ["start 0", "next? 0", "event 1", "next? 4", "event 5"], "{forward:?}");
     }
 
     #[test]
     fn play_to_cue_animates_and_a_second_call_jumps() {
-        let mut player = presented("leader-crash");
+        let mut player = presenting_player("leader-crash");
         assert!(player.play_to_cue(false, || false));
         assert!(player.playing());
         let mut frames = 0;
@@ -168,12 +168,12 @@ mod tests {
             frames += 1;
         }
         assert!(frames > 5, "{frames} frames");
-        assert!(stands(&mut player) == "event 0", "{frames} frames");
+        assert!(describe_cue(&mut player) == "event 0", "{frames} frames");
         // An interval of six seconds is played in full; of a long one, only the end would be.
         assert!(player.play_to_cue(false, || false));
         assert!(player.frame().view.now < Time(1_000_000));
         assert!(player.play_to_cue(false, || false));
         assert!(!player.playing());
-        assert_eq!(stands(&mut player), "leader? 6");
+        assert_eq!(describe_cue(&mut player), "leader? 6");
     }
 }

@@ -28,7 +28,7 @@ pub(super) struct Highlights {
 
 impl Highlights {
     /// Finds the highlights from a run's last frame: its timeline marks from the [`turning_point`] on, and every scheduling decision if there are only a few tasks.
-    /*>>from_final_frame*/ pub fn of(final_frame: &Frame) -> Self {
+    pub fn from_final_frame(final_frame: &Frame) -> Self {
         let marks = final_frame.timeline.marks();
         let session = final_frame.session();
         let turning_time = turning_point(marks).unwrap_or(Time::NEVER);
@@ -78,7 +78,8 @@ impl Player {
             && !self.is_speed_chosen
             && eased == self.speed
             && session.inputs().is_empty();
-        let final_frame = self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_fast_forward);
+        let final_frame =
+            self.lookahead.as_ref().and_then(|ahead| ahead.final_frame.as_ref()).filter(|_| may_fast_forward);
         final_frame.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
     }
 }
@@ -92,7 +93,7 @@ mod tests {
 
     const FRAME: Duration = Duration::from_millis(100);
 
-    /*>>player_and_final_frame*/ fn watching(key: &str) -> (Player, Frame) {
+    fn player_and_final_frame(key: &str) -> (Player, Frame) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         player.set_easing(true, false, false);
         let final_frame = player
@@ -116,7 +117,7 @@ mod tests {
     #[test]
     fn the_end_of_every_scenario_is_known_and_its_turning_point_comes_within_10_s() {
         let late = |(key, _): &(&str, &str)| {
-            let (mut player, final_frame) = watching(key);
+            let (mut player, final_frame) = player_and_final_frame(key);
             let first = final_frame.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
             let watched = watch(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
@@ -130,7 +131,7 @@ mod tests {
         let key_events =
             [("sessions-ketama", Text::MarkLeaves), ("mapreduce", Text::MarkCopy), ("detect-swim", Text::MarkCrashes)];
         for (key, name) in key_events {
-            let (mut player, final_frame) = watching(key);
+            let (mut player, final_frame) = player_and_final_frame(key);
             let at = final_frame.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
             assert!(watch(&mut player, at) <= Duration::from_secs(10), "{key}");
             assert_eq!(player.frame().speed, player.frame().chosen_speed, "{key}");
@@ -139,7 +140,7 @@ mod tests {
 
     #[test]
     fn a_chosen_speed_is_kept() {
-        let (mut player, _) = watching("detect-swim");
+        let (mut player, _) = player_and_final_frame("detect-swim");
         player.seek(Time(10_000_000));
         assert!(player.frame().speed > Speed::default());
         player.set_speed(Speed::default());

@@ -26,7 +26,7 @@ impl Player {
         self.cues = None;
         // Drop stop conditions that use names which the new scenario lacks.
         let session = self.session.borrow();
-        self.picture_kind = switchyard::subject::PictureKind::of(session.scenario());
+        self.picture_kind = switchyard::subject::PictureKind::from_scenario(session.scenario());
         let names = session.names();
         let remaining = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
         self.watch = Watch::new(remaining.collect::<Vec<_>>());
@@ -82,7 +82,12 @@ impl Player {
     }
 
     /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none, or if none was found before `is_out_of_time` returned true.
-    pub fn jump(&mut self, kind: EventCategory, forward: bool, mut is_out_of_time: impl FnMut() -> bool) -> Option<Seq> {
+    pub fn jump(
+        &mut self,
+        kind: EventCategory,
+        forward: bool,
+        mut is_out_of_time: impl FnMut() -> bool,
+    ) -> Option<Seq> {
         self.playing = false;
         self.seek_target = None;
         self.carry = TimeRemainder::default();

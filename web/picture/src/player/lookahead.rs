@@ -41,12 +41,12 @@ impl Lookahead {
             let mut session = player.session.borrow_mut();
             let is_over = session.advance(Time::NEVER, BATCH) || session.is_over();
             // The trace discards old events, so collect the timeline marks after every batch.
-            player.timeline.catch_up(session.edition(), session.trace());
+            player.timeline.catch_up(session.revision(), session.trace());
             drop(session);
             self.steps += BATCH;
             if is_over {
                 let frame = player.frame();
-                self.final_frame = Some((frame.clone(), Highlights::of(&frame)));
+                self.final_frame = Some((frame.clone(), Highlights::from_final_frame(&frame)));
             }
             if is_over || self.steps >= STEPS_MAX {
                 self.player = None;
@@ -78,7 +78,8 @@ impl Player {
 
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the work.
     pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
-        self.is_looking_ahead() && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut is_out_of_time))
+        self.is_looking_ahead()
+            && self.lookahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut is_out_of_time))
     }
 
     /// Compares the run with `origin`, from which it differs in one setting.

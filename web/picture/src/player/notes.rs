@@ -12,12 +12,12 @@ pub(super) struct NotesCache {
 }
 
 impl NotesCache {
-    /*>>get*/ pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
+    pub fn get(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
         let scenario = session.scenario();
         let inputs = session.inputs();
         let now = session.now();
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
-        let key = Some((run, session.edition(), due, session.world().skipped_steps().len()));
+        let key = Some((run, session.revision(), due, session.world().skipped_steps().len()));
         if self.key != key {
             *self = Self { key, notes: session.world().notes_after(session.config().notes_at(now, inputs)).into() };
         }

@@ -26,7 +26,7 @@ impl Player {
             return;
         }
         let settings = of_protocols(session.scenario());
-        let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_config(), &settings).ok() };
+        let lanes = if settings.is_empty() { None } else { Lanes::from_settings(&session.to_config(), &settings).ok() };
         self.protocols = lanes.map(|lanes| ProtocolLanes {
             lanes: match existing {
                 Some(existing) => lanes.inherit_shown(&existing.lanes),
@@ -41,7 +41,9 @@ impl Player {
     pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
         let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);
-        all_abilities.try_for_each(|abilities| input.is_supported(abilities)).map_err(|reason| Rejected(reason.to_owned()))
+        all_abilities
+            .try_for_each(|abilities| input.is_supported(abilities))
+            .map_err(|reason| Rejected(reason.to_owned()))
     }
 }
 

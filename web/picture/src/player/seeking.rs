@@ -40,7 +40,7 @@ impl Player {
             self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
         let has_arrived = session.now() == at || session.now() < at && session.is_over();
-        (has_arrived && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
+        (has_arrived && hash != session.fingerprint().value()).then(|| (session.find_divergence(&marks), engine))
     }
 
     /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging) for a while.

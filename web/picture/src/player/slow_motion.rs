@@ -92,7 +92,8 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let live_nodes = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let has_leader = live_nodes().any(|node| node.replica.role == Role::Leader && !node.stale);
     // Do not slow down the first election of a run with tasks: the viewer is waiting for the tasks.
-    let is_first_election = !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
+    let is_first_election =
+        !timeline.marks().iter().any(|notable| notable.kind == MarkKind::Elected && notable.seq < view.next);
     if view.control.len() < 2 || has_leader || (is_first_election && !view.classes.is_empty()) || !can_elect(view) {
         return None;
     }
@@ -100,7 +101,8 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     // After a split vote the candidates only wait for their timers.
     let has_activity = live_nodes().any(|node| node.unsynced > 0)
         || view.messages.iter().any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
-    let is_voting = has_activity && live_nodes().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
+    let is_voting =
+        has_activity && live_nodes().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
     Some(Speed::for_playback_time(timeout, if is_voting { VOTING_US } else { WAITING_US }))
 }
 

@@ -31,7 +31,7 @@ impl Edit {
 }
 
 /// Returns the edit for a key press, or `None` if the text field's default behaviour is right. `key` is spelled as in [`crate::actions`].
-/*>>edit_for_key*/ pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
+pub fn edit_for_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
     let start = source[..selection.start].rfind('\n').map_or(0, |end| end + 1);
     let before = &source[start..selection.start];
     let indent = &before[..before.len() - before.trim_start().len()];
@@ -80,7 +80,9 @@ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let (offset, length) = match &fault.fix {
         Some((misspelled, _)) => {
             let joins = |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
-            let is_whole_word = |offset: &usize| !joins(&line[..*offset], misspelled) && !joins(misspelled, &line[offset + misspelled.len()..]);
+            let is_whole_word = |offset: &usize| {
+                !joins(&line[..*offset], misspelled) && !joins(misspelled, &line[offset + misspelled.len()..])
+            };
             let offsets = line.match_indices(misspelled.as_str()).map(|(offset, _)| offset).filter(is_whole_word);
             (offsets.min_by_key(|offset| offset.abs_diff(column))?, misspelled.len())
         }
@@ -122,7 +124,7 @@ mod tests {
         let source = marked.replace('|', "");
         let from = marked.find('|').unwrap();
         let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);
-        let Some(edit) = of_key(key, &source, from..to) else { return "as usual".to_owned() };
+        let Some(edit) = edit_for_key(key, &source, from..to) else { return "as usual".to_owned() };
         let mut new = edit.apply(&source);
         new.insert(edit.selection.end, '|');
         if !edit.selection.is_empty() {

@@ -28,7 +28,7 @@ const BARS_MAX: usize = 240;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScheduleAuthor {
     /// The user's script.
-    /*>>UserScript*/ Own,
+    UserScript,
     /// The built-in policy with this key.
     Builtin(&'static str),
     /// The non-preemptive schedule with the lowest mean wait.
@@ -150,7 +150,7 @@ impl ScheduleAuthor {
     /// Returns the display name.
     pub fn name(self, role: Role, lang: Lang) -> &'static str {
         match (self, role) {
-            (Self::Own, _) => lang.translate(Text::ScriptYours),
+            (Self::UserScript, _) => lang.translate(Text::ScriptYours),
             (Self::Optimum, _) => lang.translate(Text::RivalOptimum),
             (Self::Builtin(key), Role::Queue) => name_of_key::<Queue>(lang, key),
             (Self::Builtin(key), Role::Balance) => name_of_key::<Balance>(lang, key),
@@ -186,7 +186,7 @@ impl Rivals {
             config.scenario.policies = with_builtin(&config.scenario.policies, role, key)?;
             Some(row(ScheduleAuthor::Builtin(key), config))
         });
-        let mut rows: Vec<_> = [row(ScheduleAuthor::Own, config.clone())].into_iter().chain(builtin).collect();
+        let mut rows: Vec<_> = [row(ScheduleAuthor::UserScript, config.clone())].into_iter().chain(builtin).collect();
         rows.extend(rows.get(1).and_then(|simplest| earlier_row(ScheduleAuthor::Optimum, &simplest.config)));
         Self { role, rows, running: None }
     }
@@ -195,7 +195,8 @@ impl Rivals {
     pub fn work(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
             let config = Rc::clone(&self.rows[index].config);
-            let start_run = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
+            let start_run =
+                || Some((Session::from_config_with_event_limit(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
             let Some((mut session, steps)) = self.running.take().or_else(start_run) else {
                 // The scenario does not allow this policy.
                 self.rows.remove(index);
@@ -228,7 +229,11 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     let value = |measure: &Measure| expect::measured(&view, session.world(), &measure.metric_in(session.scenario()));
     let values = measures(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
-    Outcome::Done { values, bars: is_small.then(|| bars(session)).flatten().unwrap_or_default(), work: Work::of(&view) }
+    Outcome::Done {
+        values,
+        bars: is_small.then(|| bars(session)).flatten().unwrap_or_default(),
+        work: Work::from_view(&view),
+    }
 }
 
 /// Returns the run's Gantt bars, or `None` if tasks overlap or there are too many bars.
@@ -251,8 +256,10 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let Outcome::Done { bars, work, .. } = fcfs_outcome else { return None };
     let scenario = session.scenario();
     let view = session.view();
-    let tasks_are_independent =
-        scenario.workload.iter().all(|source| source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty()));
+    let tasks_are_independent = scenario
+        .workload
+        .iter()
+        .all(|source| source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty()));
     let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
     if !tasks_are_independent || !has_one_processor || !scenario.script.is_empty() || bars.is_empty() {
         return None;

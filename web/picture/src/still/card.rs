@@ -58,7 +58,8 @@ pub fn card(
         }
         _ => {}
     }
-    let edge = if is_unavailable { Style::line(Colour::Strong, 1.0).dash("4 3") } else { Style::line(Colour::Line, 1.0) };
+    let edge =
+        if is_unavailable { Style::line(Colour::Strong, 1.0).dash("4 3") } else { Style::line(Colour::Line, 1.0) };
     svg.rect([x, y, width, height], 12.0, edge);
     header(svg, lang, model, condition, rect);
     let opacity = if condition == "crashed" { 0.45 } else { 1.0 };
@@ -102,7 +103,11 @@ fn gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], op
         svg.rect([x, top, width, 4.0], 2.0, Style::fill(Colour::Line).opacity(opacity));
         let filled_width = width * f64::from((*used).min(100)) / 100.0;
         if filled_width >= 1.0 {
-            svg.rect([x, top, filled_width, 4.0], 2.0_f64.min(filled_width / 2.0), Style::fill(colour).opacity(opacity));
+            svg.rect(
+                [x, top, filled_width, 4.0],
+                2.0_f64.min(filled_width / 2.0),
+                Style::fill(colour).opacity(opacity),
+            );
         }
     }
 }
@@ -125,7 +130,8 @@ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, condition: &str
         _ => "",
     };
     let state = if is_compact { sign.trim().to_owned() } else { format!("{sign}{}", model.state_label(lang)) };
-    let style = if is_unavailable { TextStyle::new(12.0, Colour::Bad).bold() } else { TextStyle::new(12.0, Colour::Soft) };
+    let style =
+        if is_unavailable { TextStyle::new(12.0, Colour::Bad).bold() } else { TextStyle::new(12.0, Colour::Soft) };
     let end = if model.unreachable_label.is_some() { right - 18.0 } else { right };
     svg.text(end, baseline, style.end(), &truncate(&state, 12.0, state_width));
     if model.unreachable_label.is_some() {
@@ -153,7 +159,11 @@ fn bars(svg: &mut SvgBuilder, model: &WorkerModel, worker: &WorkerView, [x, y, w
         let progress = task.map_or(1.0, |task| 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64);
         let top = y + index as f64 * (bar_height + 2.0);
         let colour = Colour::class(run.class);
-        svg.rect([x, top, width, bar_height], bar_height.min(8.0) / 2.0, Style::fill(colour).fill_opacity(0.18).opacity(opacity));
+        svg.rect(
+            [x, top, width, bar_height],
+            bar_height.min(8.0) / 2.0,
+            Style::fill(colour).fill_opacity(0.18).opacity(opacity),
+        );
         let filled_width = width * progress.clamp(0.0, 1.0);
         if filled_width >= 0.5 {
             let radius = (bar_height.min(8.0) / 2.0).min(filled_width / 2.0);

@@ -7,14 +7,14 @@ use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 const MARGIN: f64 = 20.0;
-/*>>ROW_HEIGHT*/ const ROW: f64 = 182.0;
+const ROW_HEIGHT: f64 = 182.0;
 
 /// Draws the charts; returns their height.
 pub fn charts(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let charts = charts_for(frame);
     let columns = if width < 640.0 { 1 } else { 2 };
     let rows = charts.len().div_ceil(columns);
-    let area = Area::new(MARGIN, 14.0, width - 2.0 * MARGIN, rows as f64 * ROW - 14.0);
+    let area = Area::new(MARGIN, 14.0, width - 2.0 * MARGIN, rows as f64 * ROW_HEIGHT - 14.0);
     for (index, chart) in charts.iter().enumerate() {
         chart.draw(svg, lang, area.cell(index, [columns, rows], 24.0));
     }
@@ -32,5 +32,8 @@ fn charts_for(frame: &Frame) -> Vec<Chart> {
     let axis_end = frame.view.now.max(Time(1));
     let resilience = metrics::resilience_charts(metrics, axis_end);
     let standard_count = if resilience.is_empty() { usize::MAX } else { 1 };
-    resilience.into_iter().chain(metrics::metrics_charts(&metrics.series, axis_end).into_iter().take(standard_count)).collect()
+    resilience
+        .into_iter()
+        .chain(metrics::metrics_charts(&metrics.series, axis_end).into_iter().take(standard_count))
+        .collect()
 }

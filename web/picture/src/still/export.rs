@@ -95,7 +95,7 @@ impl ExportRequest {
     pub fn render(self) -> Result<String, String> {
         let (session, at) = self.session()?;
         if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.what) {
-            return export_data(data, &session, at, Lang::of_tag(&self.lang)).map_err(|error| error.to_string());
+            return export_data(data, &session, at, Lang::from_tag(&self.lang)).map_err(|error| error.to_string());
         }
         Ok(draw(&mut Player::from_session(session), at, &self.request()?))
     }
@@ -113,7 +113,7 @@ impl ExportRequest {
     fn session(&self) -> Result<(Session, Time), String> {
         let mut run_link = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
         let link = &mut run_link.link;
-        link.tree = Tree::lone(link.inputs().to_vec());
+        link.tree = Tree::single_branch(link.inputs().to_vec());
         link.fingerprint = None;
         let at = std::mem::take(&mut link.at);
         Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
@@ -123,7 +123,7 @@ impl ExportRequest {
         let kind = Kind::ALL.into_iter().find(|kind| kind.key() == self.what);
         Ok(Request {
             kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.what))?,
-            lang: Lang::of_tag(&self.lang),
+            lang: Lang::from_tag(&self.lang),
             colour_scheme: ColourScheme::ALL
                 .into_iter()
                 .find(|colour_scheme| colour_scheme.class_name() == self.colour_scheme)
@@ -192,11 +192,11 @@ fn run_in_batches<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut after_
 mod tests {
     use super::*;
 
-    /*>>export_request*/ fn order(format: &str) -> ExportRequest {
+    fn export_request(format: &str) -> ExportRequest {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(4_000_000));
         ExportRequest {
-            run: RunLink::of_branch(&session, session.now(), None).encode(),
+            run: RunLink::from_branch(&session, session.now(), None).encode(),
             what: format.to_owned(),
             lang: "en".to_owned(),
             colour_scheme: "light".to_owned(),
@@ -211,20 +211,21 @@ mod tests {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
         for kind in Kind::ALL {
             let drawn = draw(&mut player, Time(4_000_000), &Request { kind, ..Request::default() });
-            assert_eq!(order(kind.key()).render().unwrap(), drawn, "{kind:?}");
+            assert_eq!(export_request(kind.key()).render().unwrap(), drawn, "{kind:?}");
         }
     }
 
     #[test]
     fn clip_frame_equals_the_figure_at_its_time() {
-        let frames: Vec<_> = order("stage").frames([Time(3_000_000), Time(4_000_000)].into_iter()).unwrap().collect();
-        assert_eq!(frames[1], order("stage").render().unwrap());
+        let frames: Vec<_> =
+            export_request("stage").frames([Time(3_000_000), Time(4_000_000)].into_iter()).unwrap().collect();
+        assert_eq!(frames[1], export_request("stage").render().unwrap());
         assert_ne!(frames[0], frames[1]);
     }
 
     #[test]
     fn data_exports_have_their_formats() {
-        let export = |data: DataExport| order(data.extension()).render().unwrap();
+        let export = |data: DataExport| export_request(data.extension()).render().unwrap();
         let events = export(DataExport::Events);
         assert!(events.lines().count() > 500);
         assert!(events.lines().all(|line| line.starts_with('{')));
@@ -236,7 +237,7 @@ mod tests {
 
     #[test]
     fn unknown_format_and_invalid_link_are_rejected() {
-        assert!(order("hologram").render().unwrap_err().contains("hologram"));
-        assert!(ExportRequest { run: "nonsense".to_owned(), ..order("stage") }.render().is_err());
+        assert!(export_request("hologram").render().unwrap_err().contains("hologram"));
+        assert!(ExportRequest { run: "nonsense".to_owned(), ..export_request("stage") }.render().is_err());
     }
 }

@@ -1,6 +1,6 @@
 //! The static space-time diagram: a lane for each participant, and a slanted line for each message. It uses the same rows, messages and background as the page's panel, and ends at the figure's time.
 
-use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
+use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::truncate;
 use crate::frame::Frame;
 use crate::layout::space_time::backdrop::{self, Interval, LaneState, TaskClasses};
@@ -23,7 +23,12 @@ const LINES_MAX: usize = 260;
 
 /// The style by which message lines are grouped into paths.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Stroke { colour: Colour, width_quarter_pixels: u8, opacity_percent: u8, is_dashed: bool }
+struct Stroke {
+    colour: Colour,
+    width_quarter_pixels: u8,
+    opacity_percent: u8,
+    is_dashed: bool,
+}
 
 struct Picture<'a> {
     frame: &'a Frame,
@@ -38,7 +43,7 @@ struct Picture<'a> {
 
 /// Draws the diagram and returns its height.
 pub fn lanes(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
-    let rows = Rows::of(frame, None);
+    let rows = Rows::new(frame, None);
     let now = frame.view.now;
     let session = frame.session();
     let read_window = |span_index: usize| {
@@ -125,17 +130,18 @@ impl Picture<'_> {
             return;
         }
         let y = self.y(interval.row);
-        let vocabulary = Vocabulary::of(&self.frame.view, lang);
-        let bar =
-            |fraction: f64| [left, y - self.lane_height * fraction / 2.0, (right - left).max(1.0), self.lane_height * fraction];
+        let vocabulary = Vocabulary::from_view(&self.frame.view, lang);
+        let bar = |fraction: f64| {
+            [left, y - self.lane_height * fraction / 2.0, (right - left).max(1.0), self.lane_height * fraction]
+        };
         match interval.state {
             LaneState::Role(term, Role::Leader) => {
                 svg.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
-                add_words(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader));
+                add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader));
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
                 svg.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
-                add_words(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate));
+                add_legend_label(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate));
             }
             LaneState::Role(_, Role::Follower) => {}
             LaneState::Down => {
@@ -175,7 +181,9 @@ impl Picture<'_> {
                 heads.entry(stroke.colour).or_default().push_str(&head);
             }
         }
-        for (Stroke { colour, width_quarter_pixels: width, opacity_percent: opacity, is_dashed: dashed }, data) in &strokes {
+        for (Stroke { colour, width_quarter_pixels: width, opacity_percent: opacity, is_dashed: dashed }, data) in
+            &strokes
+        {
             let style = Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
             svg.path(data, if *dashed { style.dash("4 3") } else { style });
         }
@@ -214,10 +222,15 @@ impl Picture<'_> {
             (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
                 Stroke { colour: Colour::Soft, width_quarter_pixels: 3, opacity_percent: 40, is_dashed: line.lost }
             }
-            (_, Some(class)) => Stroke { colour: Colour::class(class.0), width_quarter_pixels: 5, opacity_percent: 90, is_dashed: line.lost },
+            (_, Some(class)) => Stroke {
+                colour: Colour::class(class.0),
+                width_quarter_pixels: 5,
+                opacity_percent: 90,
+                is_dashed: line.lost,
+            },
             (_, None) => {
                 let colour = backdrop::term_of(&self.intervals, line).map_or(Colour::Soft, Colour::term);
-Stroke { colour, width_quarter_pixels: 5, opacity_percent: 80, is_dashed: line.lost }
+                Stroke { colour, width_quarter_pixels: 5, opacity_percent: 80, is_dashed: line.lost }
             }
         }
     }
@@ -232,7 +245,7 @@ Stroke { colour, width_quarter_pixels: 5, opacity_percent: 80, is_dashed: line.l
             }
             Weight::Elected => {
                 let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
-                svg.moved(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::Text)));
+                svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::Text)));
             }
             Weight::Fault => legend::cross(svg, [x, y], 4.5, 2.75),
             Weight::Recovery => svg.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),

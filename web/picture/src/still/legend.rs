@@ -61,7 +61,7 @@ pub fn message(
     };
     svg.circle(x, y, radius, if lost { style.opacity(0.45).dash("2 2") } else { style });
     if let Some(granted) = granted {
-        svg.moved(x, y, 1.0, |svg| svg.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5)));
+        svg.transformed(x, y, 1.0, |svg| svg.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5)));
     }
 }
 
@@ -97,34 +97,34 @@ pub fn class_legend(frame: &Frame, lang: Lang) -> Legend {
 
 /// Adds an entry to `legend`, unless one with the same label exists.
 pub fn add_to_legend(legend: &mut Legend, lang: Lang, symbol: Symbol, text: Text) {
-    add_words(legend, symbol, lang.translate(text));
+    add_legend_label(legend, symbol, lang.translate(text));
 }
 
 /// Adds an entry like [`add_to_legend`], with a label that is already translated.
-/*>>add_legend_label*/ pub fn add_words(legend: &mut Legend, symbol: Symbol, label: &str) {
+pub fn add_legend_label(legend: &mut Legend, symbol: Symbol, label: &str) {
     if !legend.iter().any(|(_, existing)| *existing == label) {
         legend.push((symbol, label.to_owned()));
     }
 }
 
-/*>>ROW_HEIGHT*/ const ROW: f64 = 20.0;
-/*>>FONT_SIZE*/ const SIZE: f64 = 12.0;
+const ROW_HEIGHT: f64 = 20.0;
+const FONT_SIZE: f64 = 12.0;
 
 /// Draws a legend within `width` and returns its height.
 pub fn legend(svg: &mut SvgBuilder, legend: &Legend, [left, top]: [f64; 2], width: f64, background: Colour) -> f64 {
     let mut x = 0.0;
     let mut y = 0.0;
     for (symbol, label) in legend {
-        let entry_width = 20.0 + width_of(label, SIZE);
+        let entry_width = 20.0 + width_of(label, FONT_SIZE);
         if x > 0.0 && x + entry_width > width {
             x = 0.0;
-            y += ROW;
+            y += ROW_HEIGHT;
         }
-        mark(svg, symbol, [left + x + 7.0, top + y + ROW / 2.0], background);
-        svg.text(left + x + 20.0, top + y + ROW / 2.0 + 4.2, TextStyle::new(SIZE, Colour::Soft), label);
+        mark(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0], background);
+        svg.text(left + x + 20.0, top + y + ROW_HEIGHT / 2.0 + 4.2, TextStyle::new(FONT_SIZE, Colour::Soft), label);
         x += entry_width + 16.0;
     }
-    if legend.is_empty() { 0.0 } else { y + ROW }
+    if legend.is_empty() { 0.0 } else { y + ROW_HEIGHT }
 }
 
 fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
@@ -150,7 +150,7 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
         }
         Symbol::Crown(term) => {
             let data = "M-6 5l-1-9 4 3.5 3-6 3 6 4-3.5-1 9z";
-            svg.moved(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::term(term))));
+            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::term(term))));
         }
         Symbol::Candidate(term) => {
             svg.circle(x, y, 7.0, Style::fill(Colour::term(term)));
@@ -159,7 +159,7 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
         }
         Symbol::Timer(term) => {
             let data = "M0 -6A6 6 0 1 1 -6 0";
-            svg.moved(x, y, 1.0, |svg| svg.path(data, Style::line(Colour::term(term), 2.4)));
+            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::line(Colour::term(term), 2.4)));
         }
         Symbol::Down => {
             svg.rect(cell, 3.0, Style::line(Colour::Strong, 1.0).dash("3 2"));
@@ -167,7 +167,7 @@ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Col
         }
         Symbol::Cut => svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2")),
         Symbol::Lost => cross(svg, [x, y], 3.6, 2.0),
-        Symbol::Glyph(glyph) => svg.text(x, y + 4.2, TextStyle::new(SIZE, Colour::Text).middle(), glyph),
+        Symbol::Glyph(glyph) => svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).middle(), glyph),
         Symbol::Container(status) => container(svg, status, 0, [x - 6.0, y - 6.0]),
         Symbol::Stroke(colour, dash) => svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash)),
     }

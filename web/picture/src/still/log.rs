@@ -12,8 +12,8 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 const MARGIN: f64 = 20.0;
 const NAMES_WIDTH: f64 = 84.0;
 const TOP: f64 = 38.0;
-/*>>COLUMN_WIDTH*/ const COLUMN: f64 = 34.0;
-/*>>ROW_HEIGHT*/ const ROW: f64 = 30.0;
+const COLUMN_WIDTH: f64 = 34.0;
+const ROW_HEIGHT: f64 = 30.0;
 
 /// Draws the table and returns its height.
 pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
@@ -22,25 +22,30 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
         svg.text(MARGIN, TOP, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoLog));
         return TOP + 16.0;
     }
-    let columns = (((width - 2.0 * MARGIN - NAMES_WIDTH) / COLUMN) as u64).max(1);
+    let columns = (((width - 2.0 * MARGIN - NAMES_WIDTH) / COLUMN_WIDTH) as u64).max(1);
     let last = nodes.iter().map(|node| node.replica.last_index.0).max().unwrap_or(0);
     // Include one column after the last entry, where the leader writes next.
     let start = (last + 2).saturating_sub(columns).max(1);
     let leader = frame.leader();
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let mut legend = Legend::new();
     svg.text(MARGIN, TOP - 12.0, TextStyle::new(11.0, Colour::Soft), lang.translate(Text::Node));
     for column in 0..columns {
-        let x = MARGIN + NAMES_WIDTH + column as f64 * COLUMN + COLUMN / 2.0;
+        let x = MARGIN + NAMES_WIDTH + column as f64 * COLUMN_WIDTH + COLUMN_WIDTH / 2.0;
         svg.text(x, TOP - 12.0, TextStyle::new(11.0, Colour::Soft).middle(), &(start + column).to_string());
     }
     for (row, node) in nodes.iter().enumerate() {
-        let y = TOP + row as f64 * ROW;
+        let y = TOP + row as f64 * ROW_HEIGHT;
         name(svg, vocabulary, node, leader, y);
         let peer_progress = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
         for column in 0..columns {
             let index = start + column;
-            let rect = [MARGIN + NAMES_WIDTH + column as f64 * COLUMN + 2.0, y + 2.0, COLUMN - 4.0, ROW - 4.0];
+            let rect = [
+                MARGIN + NAMES_WIDTH + column as f64 * COLUMN_WIDTH + 2.0,
+                y + 2.0,
+                COLUMN_WIDTH - 4.0,
+                ROW_HEIGHT - 4.0,
+            ];
             let drawn = cell(svg, vocabulary, node, index, rect, &mut legend);
             if peer_progress.is_some_and(|peer| peer.match_index.0 == index) {
                 let [x, y] = [rect[0] + rect[2] - 2.0, rect[1] + 2.0];
@@ -54,17 +59,19 @@ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
             }
         }
     }
-    let bottom = TOP + nodes.len() as f64 * ROW;
+    let bottom = TOP + nodes.len() as f64 * ROW_HEIGHT;
     bottom + 14.0 + legend::legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 fn name(svg: &mut SvgBuilder, vocabulary: Vocabulary, node: &ControlView, leader: Option<&ControlView>, y: f64) {
     let colour = Colour::term(vocabulary.ordinal(node.replica.current_term));
-    let middle = y + ROW / 2.0;
+    let middle = y + ROW_HEIGHT / 2.0;
     let is_crashed = node.health == Health::Crashed;
     let style = Style::fill(colour).opacity(if is_crashed { 0.45 } else { 1.0 });
     if leader.is_some_and(|leader| leader.id == node.id) {
-        svg.moved(MARGIN + 7.0, middle, 1.0, |svg| svg.path("M-7 5L-8 -5L-3.5 -0.5L0 -7L3.5 -0.5L8 -5L7 5Z", style))
+        svg.transformed(MARGIN + 7.0, middle, 1.0, |svg| {
+            svg.path("M-7 5L-8 -5L-3.5 -0.5L0 -7L3.5 -0.5L8 -5L7 5Z", style)
+        })
     } else {
         svg.circle(MARGIN + 7.0, middle, 5.0, style)
     }
@@ -121,5 +128,5 @@ fn cell(
 
 fn arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
     let data = "M0 6V-6M-4 -2L0 -6L4 -2";
-    svg.moved(x + width / 2.0, y + height / 2.0, 1.0, |svg| svg.path(data, Style::line(Colour::Soft, 1.6)));
+    svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| svg.path(data, Style::line(Colour::Soft, 1.6)));
 }

@@ -10,7 +10,7 @@ use crate::text::{Lang, Text};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
-/*>>LINE_HEIGHT*/ const LINE: f64 = 16.0;
+const LINE_HEIGHT: f64 = 16.0;
 /// The width and height in which a ring and its node names are drawn before scaling.
 const BOX: [f64; 2] = [370.0, 290.0];
 
@@ -23,10 +23,15 @@ pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f
     let scale = (column_width / BOX[0]).min(1.0);
     for (index, (lane, name)) in lanes.iter().zip(protocols::lane_names(lanes, lang)).enumerate() {
         let status = protocols::status(lane, lang);
-        svg.text(left(index), 34.0, TextStyle::new(15.0, Colour::Text).bold(), &truncate(&name, 15.0, column_width - 8.0));
+        svg.text(
+            left(index),
+            34.0,
+            TextStyle::new(15.0, Colour::Text).bold(),
+            &truncate(&name, 15.0, column_width - 8.0),
+        );
         let colour = if status.is_bad { Colour::Bad } else { Colour::Good };
         svg.text(left(index), 52.0, TextStyle::new(12.0, colour), &truncate(&status.text, 12.0, column_width - 8.0));
-        svg.moved(left(index) - 20.0 * scale, 60.0, scale, |svg| control_plane(svg, lane, lang));
+        svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| control_plane(svg, lane, lang));
     }
     let mut y = 68.0 + BOX[1] * scale;
     for row in rows(lanes, lang) {
@@ -82,8 +87,8 @@ fn text(cell: &Cell) -> String {
 /// Draws wrapped text below a point and returns its height.
 fn block(svg: &mut SvgBuilder, [x, y]: [f64; 2], width: f64, style: TextStyle, text: &str) -> f64 {
     wrap(text, 12.0, width - 12.0, 8).iter().fold(0.0, |height, line| {
-        svg.text(x, y + height + LINE, style, line);
-        height + LINE
+        svg.text(x, y + height + LINE_HEIGHT, style, line);
+        height + LINE_HEIGHT
     })
 }
 

@@ -1,6 +1,6 @@
 //! Draws the control plane in the static cluster diagram: a ring of node icons, or a single disc if it is not replicated.
 
-use super::legend::{self, Legend, Symbol, add_to_legend, add_words};
+use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
 use super::text_fit::width_of;
 use crate::frame::Frame;
 use crate::layout::geometry::Rect;
@@ -18,7 +18,8 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
 pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     let count = nodes.len();
     let size = area.width * if count > 5 { 0.16 } else { 0.19 };
-    let node_rect = |(index, node): (usize, &ControlView)| { let [x, y] = point(area, seat_at(index, count));
+    let node_rect = |(index, node): (usize, &ControlView)| {
+        let [x, y] = point(area, seat_at(index, count));
         (Site::Control(node.id), Rect { x: x - size / 2.0, y: y - size / 2.0, width: size, height: size })
     };
     nodes.iter().enumerate().map(node_rect).collect()
@@ -96,24 +97,27 @@ pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, 
         format!("{} {}", number(x + along * cos - across * sin), number(y + along * sin + across * cos))
     };
     let half = size / 2.0;
-    svg.path(&format!("M{}L{}L{}Z", rotated(-half, -half), rotated(half, 0.0), rotated(-half, half)), Style::fill(colour));
+    svg.path(
+        &format!("M{}L{}L{}Z", rotated(-half, -half), rotated(half, 0.0), rotated(-half, half)),
+        Style::fill(colour),
+    );
 }
 
 /// Draws the icons of all nodes, with their names.
 pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
     let nodes = &frame.view.control;
     let count = nodes.len();
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     for (index, (node, (_, rect))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
-        let model = ControlNodeModel::of(node, nodes, vocabulary);
-        svg.moved(rect.x, rect.y, rect.width / 80.0, |svg| glyph(svg, frame, node, &model, index, count));
+        let model = ControlNodeModel::new(node, nodes, vocabulary);
+        svg.transformed(rect.x, rect.y, rect.width / 80.0, |svg| glyph(svg, frame, node, &model, index, count));
         name(svg, lang, &model, side_of(seat_at(index, count)), rect);
         let term = model.term;
         match model.role {
             _ if model.health == Health::Crashed => add_to_legend(legend, lang, Symbol::Down, Text::Crashed),
-            Role::Leader => add_words(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader)),
+            Role::Leader => add_legend_label(legend, Symbol::Crown(term), vocabulary.role_name(Role::Leader)),
             Role::Candidate | Role::PreCandidate => {
-                add_words(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate))
+                add_legend_label(legend, Symbol::Candidate(term), vocabulary.role_name(Role::Candidate))
             }
             Role::Follower => {}
         }
@@ -124,7 +128,14 @@ pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legen
 }
 
 /// Draws a node's icon in a box of 80 by 80.
-fn glyph(svg: &mut SvgBuilder, frame: &Frame, node: &ControlView, model: &ControlNodeModel, index: usize, count: usize) {
+fn glyph(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    node: &ControlView,
+    model: &ControlNodeModel,
+    index: usize,
+    count: usize,
+) {
     let colour = Colour::term(model.term);
     let shape = model.shape_class();
     let is_leader = model.role == Role::Leader && model.health != Health::Crashed;
@@ -170,7 +181,7 @@ fn glyph(svg: &mut SvgBuilder, frame: &Frame, node: &ControlView, model: &Contro
     let foreground = if crashed { Colour::Soft } else { foreground };
     svg.text(40.0, 40.0 + size * 0.36, TextStyle::new(size, foreground).bold().middle(), &model.term_label);
     if is_leader {
-        svg.moved(0.0, -13.0, 1.0, |svg| {
+        svg.transformed(0.0, -13.0, 1.0, |svg| {
             svg.path(CROWN, Style::line(Colour::Stage, 3.0));
             svg.path(
                 CROWN,

@@ -126,7 +126,8 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
     let queue_height = if view.binding == Binding::Late { 70.0 } else { 0.0 };
     let sources_height = view.classes.len().min(8) as f64 * 26.0 + 130.0;
     let adjacent_height = if is_stacked { 0.0 } else { grid_height };
-    let body_height = (ring_height + queue_height).max(adjacent_height).max(if control_only { 0.0 } else { sources_height });
+    let body_height =
+        (ring_height + queue_height).max(adjacent_height).max(if control_only { 0.0 } else { sources_height });
     let mut layout = StageLayout { clients_in_column: true, ..StageLayout::default() };
     let y_offset = ((body_height - queue_height - ring_height) / 2.0).clamp(0.0, 60.0);
     if replicated {
@@ -134,7 +135,8 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
         layout.hub = Rect { x: area.x + side * 0.14, y: area.y + side * 0.14, width: side * 0.72, height: side * 0.72 };
         layout.rects.extend(ring::node_rects(&view.control, area));
     } else {
-        layout.hub = Rect { x: left + (control_width - side) / 2.0, y: TOP + y_offset + 10.0, width: side, height: side };
+        layout.hub =
+            Rect { x: left + (control_width - side) / 2.0, y: TOP + y_offset + 10.0, width: side, height: side };
     }
     if control_only {
         return (layout, TOP + body_height);
@@ -159,7 +161,8 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, control_only: bool)
     let pitch = ((gateway_y - TOP - 12.0) / clients.max(1.0)).min(44.0);
     for (index, class) in view.classes.iter().take(8).enumerate() {
         let y = TOP + index as f64 * pitch + (pitch - 20.0) / 2.0;
-        layout.rects
+        layout
+            .rects
             .insert(Site::Client(class.id), Rect { x: MARGIN + 30.0, y, width: SOURCES_WIDTH - 30.0, height: 20.0 });
     }
     layout.rects.insert(Site::Gateway, Rect { x: MARGIN, y: gateway_y, width: SOURCES_WIDTH, height: 90.0 });
@@ -254,7 +257,15 @@ fn cards(
             lang.fill(Text::CutFrom, &[&names.join(" ")])
         });
         if let Some(rect) = layout.rects.get(&site) {
-            card::card(svg, lang, &WorkerModel::of(worker, &frame.view, space, unreachable_label), worker, *rect, containers_only, legend);
+            card::card(
+                svg,
+                lang,
+                &WorkerModel::new(worker, &frame.view, space, unreachable_label),
+                worker,
+                *rect,
+                containers_only,
+                legend,
+            );
         }
     }
 }
@@ -264,10 +275,10 @@ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
     use crate::layout::map::Heat;
     let grid = layout.grid;
     let regions = workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
-    let map = Map::of(regions, grid.width - 16.0, grid.height - 16.0);
+    let map = Map::new(regions, grid.width - 16.0, grid.height - 16.0);
     svg.rect([grid.x, grid.y, grid.width, grid.height], 8.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     for (tile, worker) in map.tiles.iter().zip(workers) {
-        let (colour, opacity) = match Heat::of(worker) {
+        let (colour, opacity) = match Heat::from_worker(worker) {
             Heat::Down => (Colour::Bad, 0.85),
             Heat::Idle => (Colour::Soft, 0.18),
             Heat::Busy => (Colour::Accent, 0.42),
@@ -293,7 +304,7 @@ fn central_queue(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &Stage
         (area.middle().x, area.y + area.height * 0.92 + 14.0)
     };
     let shown: Vec<Chip> =
-        queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::of(task, frame.view.now)).collect();
+        queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::new(task, frame.view.now)).collect();
     if layout.grid.y > TOP {
         // Cover the track to the workers, which passes behind the queue.
         svg.rect(

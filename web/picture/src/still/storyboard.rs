@@ -26,7 +26,7 @@ const CAPTION_HEIGHT: f64 = 56.0;
 const PER_KIND_MAX: usize = 32;
 
 /// Returns the rank of the kind of `event`, where 0 is the most informative, or `None` if it is not a turning point.
-/*>>event_rank*/ fn kind(event: &EventKind) -> Option<usize> {
+fn event_rank(event: &EventKind) -> Option<usize> {
     Some(match event {
         EventKind::Broken { .. } => 0,
         EventKind::ReplicaCrashed { .. } => 1,
@@ -43,25 +43,25 @@ const PER_KIND_MAX: usize = 32;
         EventKind::NodeDown { .. } | EventKind::TaskRequeued { .. } => 10,
         EventKind::TaskRejected { .. } => 11,
         EventKind::PolicyChanged { .. } | EventKind::NodeAdded { .. } | EventKind::NodeRemoved { .. } => 12,
-        EventKind::TaskPreempted { .. } => PLAIN,
+        EventKind::TaskPreempted { .. } => FIRST_ROUTINE_RANK,
         EventKind::TaskStarted { .. } => 14,
         _ => return None,
     })
 }
 
-/*>>RANK_COUNT*/ const KINDS: usize = 15;
+const RANK_COUNT: usize = 15;
 /// The rank of the first leader election. Later elections, which change the leader, have the next rank.
 const LEADER: usize = 2;
 const COMPLETION: usize = 6;
 /// The first rank whose events are so common that a second one adds nothing.
-/*>>FIRST_ROUTINE_RANK*/ const PLAIN: usize = 13;
+const FIRST_ROUTINE_RANK: usize = 13;
 
 /// Returns up to `max_count` key events of `trace` before `end`, in order. No two have the same time.
 pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
-    let mut by_rank: [Vec<(Time, Seq)>; KINDS] = Default::default();
+    let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
         let adjust_rank = |rank: usize| if rank == LEADER && !by_rank[LEADER].is_empty() { LEADER + 1 } else { rank };
-        if let Some(rank) = kind(event_kind).map(adjust_rank).filter(|rank| by_rank[*rank].len() < PER_KIND_MAX) {
+        if let Some(rank) = event_rank(event_kind).map(adjust_rank).filter(|rank| by_rank[*rank].len() < PER_KIND_MAX) {
             by_rank[rank].push((*at, *seq));
         }
     }
@@ -69,7 +69,10 @@ pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut chosen = BTreeSet::new();
     for round in 0..PER_KIND_MAX {
         // One completion is representative of all, so later rounds prefer rarer events.
-        let ranks = by_rank.iter().enumerate().filter(|(rank, _)| round == 0 || (*rank != COMPLETION && *rank < PLAIN));
+        let ranks = by_rank
+            .iter()
+            .enumerate()
+            .filter(|(rank, _)| round == 0 || (*rank != COMPLETION && *rank < FIRST_ROUTINE_RANK));
         for (at, seq) in ranks.filter_map(|(_, events)| events.get(round)) {
             if chosen.len() < max_count && times.insert(*at) {
                 chosen.insert(*seq);
@@ -111,7 +114,7 @@ pub fn storyboard(svg: &mut SvgBuilder, player: &mut Player, lang: Lang, width: 
         for (column, (frame, caption_lines, _)) in panels.iter().enumerate() {
             let x = MARGIN + column as f64 * (panel_width + GAP);
             svg.rect([x, top, panel_width, height], 10.0, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
-            svg.moved(x, top, scale, |svg| {
+            svg.transformed(x, top, scale, |svg| {
                 stage(svg, frame, lang, STAGE_WIDTH, false);
             });
             let number = (row * columns + column + 1).to_string();
@@ -139,7 +142,7 @@ mod tests {
         player.seek(Time(30_000_000));
         let session = player.session().borrow();
         let events = key_events(session.trace(), session.view().next, 6);
-        let ranks: Vec<_> = events.iter().map(|seq| kind(&session.trace().get(*seq).unwrap().kind)).collect();
+        let ranks: Vec<_> = events.iter().map(|seq| event_rank(&session.trace().get(*seq).unwrap().kind)).collect();
         assert_eq!(events.len(), 6);
         assert!(events.is_sorted(), "{events:?}");
         let leaders = ranks.iter().filter(|rank| **rank == Some(LEADER)).count();

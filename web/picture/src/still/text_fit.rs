@@ -9,7 +9,7 @@ pub fn width_of(text: &str, size: f64) -> f64 {
 
 /// Truncates `text` to fit in `width`.
 pub fn truncate(text: &str, size: f64, width: f64) -> String {
-    Font::plain(size).cut(text, width)
+    Font::plain(size).truncate(text, width)
 }
 
 /// Wraps `text` into at most `max_lines` lines of `width`. Any remainder is replaced by an ellipsis.

@@ -62,9 +62,12 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = frame.view.control.iter();
     nodes
         .map(|node| {
-            let vocabulary = Vocabulary::of(&frame.view, lang);
-            let state =
-                if node.health == Health::Crashed { lang.translate(Text::Crashed) } else { vocabulary.role_label(node) };
+            let vocabulary = Vocabulary::from_view(&frame.view, lang);
+            let state = if node.health == Health::Crashed {
+                lang.translate(Text::Crashed)
+            } else {
+                vocabulary.role_label(node)
+            };
             let rest = vocabulary.fill(Text::ReplicaLabel, &[&vocabulary.term_label(node.replica.current_term), state]);
             format!("{}{rest}", node.name)
         })
@@ -76,7 +79,7 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
     workers
         .take(ITEMS_MAX)
         .map(|worker| {
-            let model = WorkerModel::of(worker, &frame.view, CardSpace::SMALL, None);
+            let model = WorkerModel::new(worker, &frame.view, CardSpace::SMALL, None);
             let counts =
                 [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)].map(|n| n.to_string());
             let state = lang.translate(model.health_label().1);
@@ -95,7 +98,8 @@ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
 /// Describes the latest events, except the sending and delivery of messages, which the diagram shows as lines.
 fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
-    let is_message = |kind: &EventKind| matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. });
+    let is_message =
+        |kind: &EventKind| matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. });
     let events = session.trace().until(frame.view.next).rev().filter(|event| !is_message(&event.kind)).take(ITEMS_MAX);
     let mut sentences: Vec<String> =
         events.map(|event| format!("{} {}", format_time(event.at), wording::sentence(frame, lang, event))).collect();

@@ -23,7 +23,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::MAIN_TALL,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::of,
+    knob: knob::for_scenario,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -31,7 +31,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::new(canvas.frame, &session, canvas.lang);
     let area = canvas.area;
     let top_height = if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
-    let (top, tiles, history) = match (canvas.is_narrow(), canvas.is_low()) {
+    let (top, tiles, history) = match (canvas.is_narrow(), canvas.is_short()) {
         (true, is_short) => {
             let (top, rest) = area.split_top(if is_short { 66.0 } else { 80.0 }, 6.0);
             let (tiles, history) = rest.split_top(if is_short { 38.0 } else { 0.53 * rest.height }, 6.0);

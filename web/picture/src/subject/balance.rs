@@ -29,10 +29,10 @@ pub const PICTURE: Picture = Picture {
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let area = canvas.area;
-    let recent = RecentPicks::of(canvas.frame);
-    let map = map::Map::of(canvas.frame);
-    let fits_metrics_card = !canvas.is_low() && (map.is_none() || !canvas.is_narrow());
-    let main_area = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_low() && map.is_none() {
+    let recent = RecentPicks::from_frame(canvas.frame);
+    let map = map::Map::from_frame(canvas.frame);
+    let fits_metrics_card = !canvas.is_short() && (map.is_none() || !canvas.is_narrow());
+    let main_area = if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_short() && map.is_none() {
         let (main_area, side) = area.split_left((area.width * 0.69).round(), 2.0 * GAP);
         metrics_card(svg, canvas, &recent, side);
         main_area
@@ -50,7 +50,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
             let (source, rest) = header::draw(svg, canvas, &recent, main_area);
             columns::draw(svg, canvas, &recent, rest, Some(source));
         }
-        Some(map) if canvas.is_narrow() && canvas.is_low() => map.draw(svg, canvas, &recent, main_area),
+        Some(map) if canvas.is_narrow() && canvas.is_short() => map.draw(svg, canvas, &recent, main_area),
         Some(map) => {
             let (first, second) = if canvas.is_narrow() || main_area.height >= 400.0 && !map.is_to_scale() {
                 main_area.split_top(main_area.height * 0.56, 6.0)
@@ -66,7 +66,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the balancer and the workers' queues.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let recent = RecentPicks::of(canvas.frame);
+    let recent = RecentPicks::from_frame(canvas.frame);
     let (source, rest) = header::draw(svg, canvas, &recent, canvas.area);
     columns::draw(svg, canvas, &recent, rest, Some(source));
     canvas.area.height

@@ -29,7 +29,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Returns whether the canvas is as short as an embed, so that only the main part and its key metric fit.
-    /*>>is_short*/ pub(super) fn is_low(&self) -> bool {
+    pub(super) fn is_short(&self) -> bool {
         self.area.height < 340.0
     }
 

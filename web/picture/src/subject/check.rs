@@ -30,8 +30,8 @@ pub struct Drawn {
 }
 
 impl Drawn {
-    /*>>render*/ pub fn of(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
-        let mut svg = SvgBuilder::painting(Colour::variable);
+    pub fn render(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
+        let mut svg = SvgBuilder::with_palette(Colour::variable);
         let picture = picture(frame);
         let mut drawn = Self { height: (picture.draw)(&mut svg, &Canvas::new(frame, lang, size)), ..Self::default() };
         svg.take().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
@@ -62,7 +62,8 @@ impl Drawn {
                 ["x", "y", "font-size"].map(|name| element.attribute(name).unwrap().parse().unwrap());
             assert!(size >= 11.0, "{} is too small to read", element.text);
             let width = Font { size, bold: element.attribute("font-weight").is_some() }.width(&element.text);
-            let anchor_fraction = element.attribute("text-anchor").map_or(0.0, |anchor| if anchor == "end" { 1.0 } else { 0.5 });
+            let anchor_fraction =
+                element.attribute("text-anchor").map_or(0.0, |anchor| if anchor == "end" { 1.0 } else { 0.5 });
             let area = Area::new(x + left - anchor_fraction * width, y + baseline - 0.75 * size, width, 0.9 * size);
             self.texts.push((element.text.clone(), area.inset(0.5, 0.5), key.to_owned()));
         }
@@ -75,7 +76,7 @@ impl Drawn {
             if area.x < 0.0 || area.y < 0.0 || area.right() > width || area.bottom() > self.height.max(height) {
                 errors.push(format!("{text:?} leaves the picture"));
             }
-            let overlapping = self.texts[..index].iter().find(|(_, other, _)| other.meets(*area));
+            let overlapping = self.texts[..index].iter().find(|(_, other, _)| other.overlaps(*area));
             errors.extend(overlapping.map(|(other, ..)| format!("{text:?} meets {other:?}")));
         }
         for (index, (key, _)) in self.items.iter().enumerate() {
@@ -106,13 +107,13 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 /// Asserts that the picture is legible at every size and has valid texts and a valid knob, for all built-in scenarios of `subject` and for `others`.
 pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
-    let keys = keys.filter(|key| PictureKind::of(&builtin::scenario(key).unwrap()) == subject);
+    let keys = keys.filter(|key| PictureKind::from_scenario(&builtin::scenario(key).unwrap()) == subject);
     let mut errors = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let mut player = player(key);
         let mut scenario_errors = Vec::new();
         let mut render_count = 0;
-        let first = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
+        let first = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
         scenario_errors.extend(knob_errors(&player.frame(), subject));
         for_each_frame(&mut player, 4, |frame| {
             scenario_errors.extend(text_errors(frame));
@@ -120,12 +121,13 @@ pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
                 render_count += 1;
                 let lang = [Lang::En, Lang::En, Lang::Zh][render_count % 3];
                 let with_context = |fault| format!("{} µs, {size:?}: {fault}", frame.view.now.0);
-                scenario_errors.extend(Drawn::of(frame, lang, size).layout_errors(size).into_iter().take(2).map(with_context));
+                scenario_errors
+                    .extend(Drawn::render(frame, lang, size).layout_errors(size).into_iter().take(2).map(with_context));
             }
         });
         let mut fresh = self::player(key);
         fresh.seek(Time::ZERO);
-        let [rewound, fresh] = [player, fresh].map(|mut player| Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE));
+        let [rewound, fresh] = [player, fresh].map(|mut player| Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE));
         scenario_errors.extend((rewound != fresh).then(|| "the start is drawn otherwise after rewinding".to_owned()));
         scenario_errors.extend(first.layout_errors(DESKTOP_SIZE));
         let name = key.trim().lines().take(2).collect::<Vec<_>>().join(" ");
@@ -135,7 +137,7 @@ pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
 }
 
 fn picture(frame: &Frame) -> Picture {
-    Picture::of(frame.session().scenario()).expect("the scenario has a picture")
+    Picture::for_scenario(frame.session().scenario()).expect("the scenario has a picture")
 }
 
 fn text_errors(frame: &Frame) -> Vec<String> {
@@ -154,12 +156,14 @@ fn text_errors(frame: &Frame) -> Vec<String> {
 
 fn knob_errors(frame: &Frame, subject: PictureKind) -> Vec<String> {
     let session = frame.session();
-    assert_eq!(PictureKind::of(session.scenario()), subject, "{}", session.scenario().title);
+    assert_eq!(PictureKind::from_scenario(session.scenario()), subject, "{}", session.scenario().title);
     let Some(knob) = (picture(frame).knob)(session.scenario(), Lang::En) else { return vec!["no knob".to_owned()] };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
     let fault = |choice: &super::Choice| match choice.apply_to(session.scenario()) {
-        Ok(changed) => (PictureKind::of(&changed) != subject).then(|| format!("{} changes the subject", choice.label)),
+        Ok(changed) => {
+            (PictureKind::from_scenario(&changed) != subject).then(|| format!("{} changes the subject", choice.label))
+        }
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };
     let stride = if knob.is_numeric { switchyard_support::scope::cases(6, 1) } else { 1 };

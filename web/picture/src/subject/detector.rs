@@ -22,8 +22,14 @@ use switchyard::standby::{Standby, StandbyPolicy};
 use switchyard::view::AvailabilityFigures;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
-pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: captions::caption,
+    describe: captions::describe,
+    knob,
+};
 
 /// Each detector's key, its most important parameter, and preset values for that parameter. Durations are in seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
@@ -40,7 +46,7 @@ type Metric = (Text, String, Colour);
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(metrics) = canvas.frame.view.metrics.availability() {
         redundancy(svg, canvas, metrics);
-    } else if let Some(model) = DetectorModel::of(canvas.frame) {
+    } else if let Some(model) = DetectorModel::from_frame(canvas.frame) {
         detection(svg, canvas, &model);
     }
     canvas.area.height
@@ -50,7 +56,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.frame.view.metrics.availability().is_some() {
         units::draw(svg, canvas, canvas.area);
-    } else if let Some(model) = DetectorModel::of(canvas.frame) {
+    } else if let Some(model) = DetectorModel::from_frame(canvas.frame) {
         circle::draw(svg, canvas, &model, canvas.area);
     }
     canvas.area.height
@@ -71,15 +77,15 @@ fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let is_tall = canvas.area.height >= 480.0;
     if area.width >= 1_000.0 && is_tall {
         let (left, right) = area.split_left(area.width * 0.46, GAP);
-        let right = head(svg, canvas, &metrics, right);
+        let right = draw_metrics(svg, canvas, &metrics, right);
         let (upper, lower) = right.split_top(right.height * 0.53, GAP);
         circle::draw(svg, canvas, model, left);
         let [upper, lower] = [upper, lower].map(|area| card(svg, area));
         chart(svg, canvas, model, upper);
         return lanes::verdicts(svg, canvas, model, lower);
     }
-    let area = head(svg, canvas, &metrics, area);
-    match (canvas.is_narrow() || is_tall, canvas.is_low()) {
+    let area = draw_metrics(svg, canvas, &metrics, area);
+    match (canvas.is_narrow() || is_tall, canvas.is_short()) {
         (true, true) if has_heartbeats => chart(svg, canvas, model, area),
         (true, true) => circle::draw(svg, canvas, model, area),
         (is_stacked, _) => {
@@ -110,14 +116,14 @@ fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
     if area.width >= 1_000.0 && area.height >= 480.0 {
         let (upper, lower) = area.split_top(area.height * 0.53, GAP);
         let (left, right) = upper.split_left(area.width * 0.56, 2.0 * GAP);
-        let right = head(svg, canvas, &metrics, right);
+        let right = draw_metrics(svg, canvas, &metrics, right);
         let [right, lower] = [right, lower].map(|area| card(svg, area));
         units::draw(svg, canvas, left);
         units::draw_spare_options(svg, canvas, counts, right);
         return units::history(svg, canvas, lower);
     }
-    let area = head(svg, canvas, &metrics, area);
-    let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_low()) {
+    let area = draw_metrics(svg, canvas, &metrics, area);
+    let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_short()) {
         (true, true) => return units::draw(svg, canvas, area),
         (true, false) => area.split_top(area.height * 0.5, GAP),
         (false, _) => area.split_left(area.width * 0.48, GAP),
@@ -128,7 +134,7 @@ fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigure
 }
 
 /// Draws `metrics` at the top of `area`, as cards or in one line. Returns the area below them.
-/*>>draw_metrics*/ fn head(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], area: Area) -> Area {
+fn draw_metrics(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], area: Area) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;

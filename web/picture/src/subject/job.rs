@@ -27,7 +27,7 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::of(canvas.frame, canvas.lang);
+    let model = Model::new(canvas.frame, canvas.lang);
     let area = canvas.area;
     let share = match model.shape {
         Shape::Graph(_) => 0.52,
@@ -45,7 +45,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the structure of the job.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    draw_parts(svg, &Model::of(canvas.frame, canvas.lang), canvas.area);
+    draw_parts(svg, &Model::new(canvas.frame, canvas.lang), canvas.area);
     canvas.area.height
 }
 

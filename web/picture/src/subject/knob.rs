@@ -72,7 +72,8 @@ impl Knob {
         let integers_only = anchors.iter().all(|value| value.fract() == 0.0);
         let steps = anchors.windows(2).flat_map(|pair| between(pair[0], pair[1], integers_only).chain([pair[1]]));
         let current_choice = Choice { overrides: Vec::new(), ..choice(current) };
-        let step = |value| Some(choice(value)).filter(|it| it.label != current_choice.label).unwrap_or(current_choice.clone());
+        let step =
+            |value| Some(choice(value)).filter(|it| it.label != current_choice.label).unwrap_or(current_choice.clone());
         let mut choices: Vec<_> = [anchors[0]].into_iter().chain(steps).map(step).collect();
         choices.dedup_by(|a, b| a.label == b.label);
         let chosen = choices.iter().position(|it| it.overrides.is_empty()).unwrap_or_default();

@@ -37,7 +37,7 @@ pub struct RecentBars {
 
 impl RecentBars {
     /// Collects about `max_count` recent bars of the first `nodes` nodes.
-    /*>>collect*/ pub fn of(frame: &Frame, nodes: usize, max_count: usize) -> Self {
+    pub fn collect(frame: &Frame, nodes: usize, max_count: usize) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let started = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
@@ -146,7 +146,8 @@ pub fn latest_ranked_event(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<
         _ => rank(&event.kind),
     };
     let trace = frame.trace();
-    let mut ranked = trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
+    let mut ranked =
+        trace.until(frame.view.next).rev().take(EVENTS_LOOK_BACK).filter(|event| rank(event) > 0).peekable();
     let at = ranked.peek()?.at;
     ranked.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
 }

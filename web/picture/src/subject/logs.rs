@@ -62,7 +62,9 @@ fn count_knob(label: &str, path: &str, current: f64, presets: &[f64], zero_label
 /// Returns a knob for `options`, each of which is a value and its label.
 fn choice_knob(label: Text, path: &str, current: &str, options: &[(&str, Text)], lang: Lang) -> Knob {
     let keys: Vec<_> = options.iter().map(|(key, _)| *key).collect();
-    let name = |key: &str| options.iter().find(|(candidate, _)| *candidate == key).map_or("", |(_, text)| lang.translate(*text));
+    let name = |key: &str| {
+        options.iter().find(|(candidate, _)| *candidate == key).map_or("", |(_, text)| lang.translate(*text))
+    };
     Knob::categorical(lang.translate(label), current, &keys, |key| Choice::new(name(key), path, key))
 }
 

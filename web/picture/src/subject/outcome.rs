@@ -10,7 +10,7 @@ use switchyard::race::{FIGURES, Unit, Work, shortfalls};
 use switchyard::subject::PictureKind;
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
-/*>>LOSS_METRICS*/ const LOSSES: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
+const LOSS_METRICS: [Text; 4] = [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
 
 /// A metric's label and formatted value. Values that are formatted alike count as equal.
 type Metric = (Text, String);
@@ -35,8 +35,8 @@ pub struct Change {
 
 impl Outcome {
     /// Computes the outcome of a run from its final frame.
-    /*>>from_final_frame*/ pub fn of(final_frame: &Frame) -> Self {
-        let work = Work::of(&final_frame.view);
+    pub fn from_final_frame(final_frame: &Frame) -> Self {
+        let work = Work::from_view(&final_frame.view);
         let undone = (Text::MeasureUndone, format_trimmed(work.undone, 0));
         let is_outage_open = final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
         let measures = metrics(final_frame, is_outage_open).into_iter().flatten().chain([undone]).collect();
@@ -48,7 +48,7 @@ impl Outcome {
         self.metrics.iter().find(|(candidate, _)| *candidate == label).map(|(_, value)| value.as_str())
     }
 
-    /*>>comparable_metrics*/ fn comparable(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
+    fn comparable_metrics(&self, earlier: &Self) -> impl Iterator<Item = &Metric> {
         let both_outages_open = self.is_outage_open && earlier.is_outage_open;
         self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
     }
@@ -59,9 +59,9 @@ impl Outcome {
             let before = earlier.value(*label).filter(|before| before != value)?;
             Some(Change { label: *label, values: [value.clone(), before.to_owned()] })
         };
-        let mut changes: Vec<_> = self.comparable(earlier).filter_map(to_change).collect();
+        let mut changes: Vec<_> = self.comparable_metrics(earlier).filter_map(to_change).collect();
         let has_shortfall = shortfalls(&[self.work, earlier.work]).iter().any(Option::is_some);
-        if has_shortfall && changes.first().is_some_and(|first| !LOSSES.contains(&first.label)) {
+        if has_shortfall && changes.first().is_some_and(|first| !LOSS_METRICS.contains(&first.label)) {
             let undone = changes.pop_if(|last| last.label == Text::MeasureUndone);
             changes.splice(..0, undone);
         }
@@ -77,12 +77,14 @@ impl Outcome {
             lang.fill(text, &[run_name, &format_metric(*label, value), &non_breaking(old)])
         };
         let differences = self.differences(earlier);
-        let (label, value) = self.comparable(earlier).next().expect("undone work is always measured");
+        let (label, value) = self.comparable_metrics(earlier).next().expect("undone work is always measured");
         let unchanged_text = || lang.fill(Text::KnobSame, &[setting, &format_metric(*label, value)]);
         let baseline_text = || lang.fill(Text::KnobAgainst, &[earlier_setting]);
         [
             differences.first().map_or_else(unchanged_text, |first| describe_change(Text::KnobDiffers, setting, first)),
-            differences.get(1).map_or_else(baseline_text, |second| describe_change(Text::KnobAlso, earlier_setting, second)),
+            differences
+                .get(1)
+                .map_or_else(baseline_text, |second| describe_change(Text::KnobAlso, earlier_setting, second)),
         ]
     }
 }
@@ -92,7 +94,7 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     let metrics = &final_frame.view.metrics;
     let labelled_metric = |label: Text, key: &str| {
         let definition = FIGURES.iter().find(|definition| definition.key == key)?;
-        Some((label, format_value(definition.unit, definition.of(metrics, &view.tally)?)))
+        Some((label, format_value(definition.unit, definition.value(metrics, &view.tally)?)))
     };
     let metric = |key: &str| labelled_metric(metric_label(key)?, key);
     let count = |label: Text, count: u64| Some((label, count.to_string()));
@@ -123,7 +125,14 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
             p99_latency,
         ],
         PictureKind::Packing => {
-            vec![metric("batch_done"), metric("batch_starved"), metric("batch_turnaround"), wait, longest_wait, makespan]
+            vec![
+                metric("batch_done"),
+                metric("batch_starved"),
+                metric("batch_turnaround"),
+                wait,
+                longest_wait,
+                makespan,
+            ]
         }
         PictureKind::Job => vec![makespan, metric("batch_wasted"), wait],
         PictureKind::Autoscale => vec![
@@ -172,21 +181,24 @@ mod tests {
     use crate::subject::Picture;
     use crate::subject::check::player;
 
-    /*>>sentences_after_choosing*/ fn turned(key: &str, label: &str) -> [String; 2] {
+    fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
         let original = player.frame().session().scenario().clone();
-        let knob = (Picture::of(&original).unwrap().knob)(&original, Lang::En).unwrap();
+        let knob = (Picture::for_scenario(&original).unwrap().knob)(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         let frame = player.frame_after_lookahead();
-        let [current, earlier] = [&frame.final_frame, &frame.baseline].map(|end| Outcome::of(end.as_ref().unwrap()));
-        current.sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label]).map(|sentence| sentence.replace('\u{a0}', " "))
+        let [current, earlier] =
+            [&frame.final_frame, &frame.baseline].map(|end| Outcome::from_final_frame(end.as_ref().unwrap()));
+        current
+            .sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
+            .map(|sentence| sentence.replace('\u{a0}', " "))
     }
 
     #[test]
     fn comparison_skips_outages_that_end_in_neither_run() {
         let mut player = player("metastable");
-        let earlier = Outcome::of(player.frame_after_lookahead().final_frame.as_ref().unwrap());
+        let earlier = Outcome::from_final_frame(player.frame_after_lookahead().final_frame.as_ref().unwrap());
         let mut current = earlier.clone();
         current.metrics[0].1 = "≥ 1 s".to_owned();
         let [headline, _] = current.sentences(&earlier, Lang::En, ["A", "B"]);
@@ -196,20 +208,23 @@ mod tests {
     #[test]
     fn the_headline_has_the_numbers_of_both_runs() {
         assert_eq!(
-            turned("convoy-fcfs", "Shortest job first")[0],
+            sentences_after_choosing("convoy-fcfs", "Shortest job first")[0],
             "Shortest job first: mean wait 3 s instead of 17 s."
         );
         assert_eq!(
-            turned("metastable", "Retry budget"),
+            sentences_after_choosing("metastable", "Retry budget"),
             [
                 "Retry budget: outage 7 s instead of ≥ 34 s.",
                 "Whole run against “None”; failed requests 456 instead of 2400."
             ]
         );
-        assert_eq!(turned("fast-and-slow-greedy", "Random")[0], "Random: work left undone 238 instead of 5.");
-        assert_eq!(turned("dispatcher", "Worst fit")[0], "Worst fit: mean wait 0 s, as before.");
         assert_eq!(
-            turned("lying-disk", "0: honest")[0].split(" instead").next(),
+            sentences_after_choosing("fast-and-slow-greedy", "Random")[0],
+            "Random: work left undone 238 instead of 5."
+        );
+        assert_eq!(sentences_after_choosing("dispatcher", "Worst fit")[0], "Worst fit: mean wait 0 s, as before.");
+        assert_eq!(
+            sentences_after_choosing("lying-disk", "0: honest")[0].split(" instead").next(),
             Some("0: honest: safety violations 0")
         );
     }

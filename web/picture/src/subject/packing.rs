@@ -23,7 +23,7 @@ pub const PICTURE: Picture = Picture {
     main_height: super::MAIN_TALL,
     caption: captions::caption,
     describe: captions::describe,
-    knob: knob::of,
+    knob: knob::for_scenario,
 };
 
 /// The minimum height at which both the bins and the schedule are legible.
@@ -65,16 +65,16 @@ fn draw_wide(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let share = if model.is_multi_tenant() { 0.34 } else { 0.25 };
     let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
     draw_main(svg, model, main, !shows_bins_and_schedule && model.prefers_schedule());
-    bars::draw(svg, &bars::of(model), side);
+    bars::draw(svg, &bars::build(model), side);
 }
 
 fn draw_narrow(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let area = canvas.area;
-    let bars = bars::of(model);
-    if canvas.is_low() && !model.is_multi_tenant() {
+    let bars = bars::build(model);
+    if canvas.is_short() && !model.is_multi_tenant() {
         return draw_main(svg, model, area, model.prefers_schedule());
     }
-    let row_height = if canvas.is_low() { 18.0 } else { 26.0 };
+    let row_height = if canvas.is_short() { 18.0 } else { 26.0 };
     let height = (38.0 + row_height * bars.rows.len() as f64).min(0.48 * area.height);
     let (main, below) = area.split_top(area.height - height - 6.0, 6.0);
     draw_main(svg, model, main, model.prefers_schedule());

@@ -20,16 +20,22 @@ use switchyard::consensus::{AnyParams, Common, Plan};
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::SvgBuilder;
 
-pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: captions::caption,
+    describe: captions::describe,
+    knob,
+};
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
 pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
-    Decree::of(frame).chosen()?.chosen_at
+    Decree::from_frame(frame).chosen()?.chosen_at
 }
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let decree = Decree::of(canvas.frame);
+    let decree = Decree::from_frame(canvas.frame);
     let area = canvas.area;
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
@@ -38,8 +44,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         return area.height;
     }
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
-    ballots::verdict(svg, canvas, &decree, verdict);
-    if canvas.is_low() || !canvas.is_narrow() && area.height < 500.0 {
+    ballots::draw_verdict(svg, canvas, &decree, verdict);
+    if canvas.is_short() || !canvas.is_narrow() && area.height < 500.0 {
         stage::draw(svg, canvas, &decree, rest);
     } else {
         let (stage, below) = rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
@@ -51,7 +57,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the nodes and their messages, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    stage::draw(svg, canvas, &Decree::of(canvas.frame), canvas.area);
+    stage::draw(svg, canvas, &Decree::from_frame(canvas.frame), canvas.area);
     canvas.area.height
 }
 
@@ -79,7 +85,12 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             Choice::new(format_duration(at), &format!("script.{index}.at"), at.to_string())
         };
         if presets.len() > 1 {
-            return Some(Knob::numeric(&lang.fill(Text::PaxosKnobStart, &[name]), second_start.0 as f64, &presets, choice));
+            return Some(Knob::numeric(
+                &lang.fill(Text::PaxosKnobStart, &[name]),
+                second_start.0 as f64,
+                &presets,
+                choice,
+            ));
         }
     }
     let choice = |wait: f64| {
@@ -89,7 +100,12 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Choice::new(label, "control.paxos.election_timeout_max", (min_timeout + wait).to_string())
     };
     let presets = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
-    Some(Knob::numeric(lang.translate(Text::PaxosKnobWait), max_timeout.0.saturating_sub(min_timeout.0) as f64, &presets, choice))
+    Some(Knob::numeric(
+        lang.translate(Text::PaxosKnobWait),
+        max_timeout.0.saturating_sub(min_timeout.0) as f64,
+        &presets,
+        choice,
+    ))
 }
 
 /// Returns a knob that switches between the correct `protocol` and its variant with the deliberate bug `mistake`.

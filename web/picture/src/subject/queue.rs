@@ -27,8 +27,8 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::of(canvas.frame, canvas.lang);
-    let gap = if canvas.is_low() || canvas.is_narrow() { 6.0 } else { GAP };
+    let model = Model::from_frame(canvas.frame, canvas.lang);
+    let gap = if canvas.is_short() || canvas.is_narrow() { 6.0 } else { GAP };
     let (above, below) = canvas.area.split_top(ready::height(canvas, &model), gap);
     ready::draw(svg, canvas, &model, above);
     chart::draw(svg, canvas, &model, below);
@@ -37,8 +37,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the ready queue and the CPU, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::of(canvas.frame, canvas.lang);
-    let height = if canvas.is_low() { canvas.area.height } else { ready::height(canvas, &model) };
+    let model = Model::from_frame(canvas.frame, canvas.lang);
+    let height = if canvas.is_short() { canvas.area.height } else { ready::height(canvas, &model) };
     let (above, _) = canvas.area.split_top(height, 0.0);
     ready::draw(svg, canvas, &model, above);
     above.height

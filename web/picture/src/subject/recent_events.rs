@@ -10,7 +10,7 @@ use switchyard::trace::{Event, EventKind, Incident, Part, Trace};
 use switchyard::world::World;
 
 /// The maximum number of recent events that are read.
-/*>>EVENT_WINDOW*/ pub const LOOK_BACK: u64 = 10_000;
+pub const EVENT_WINDOW: u64 = 10_000;
 
 /// A period in which a node was crashed, paused or slow, or in which workers returned errors.
 #[derive(Clone, Copy)]
@@ -32,7 +32,7 @@ const FAULT_SEARCH_MAX: usize = 256;
 
 pub fn world(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
-        session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or_else(|| session.world())
+        session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or_else(|| session.world())
     })
 }
 
@@ -43,13 +43,13 @@ pub fn events_since<'a>(
     from: Time,
 ) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
     let next = frame.view.next.0;
-    let first = trace.first_at(from).0.max(next.saturating_sub(LOOK_BACK));
+    let first = trace.first_at(from).0.max(next.saturating_sub(EVENT_WINDOW));
     trace.since(Seq(first)).take(next.saturating_sub(first) as usize)
 }
 
 /// Returns the time at which the window of readable events begins.
 pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
-    let first = frame.view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0);
+    let first = frame.view.next.0.saturating_sub(EVENT_WINDOW).max(trace.first().0);
     if first == 0 { Time::ZERO } else { trace.get(Seq(first)).map_or(frame.view.now, |event| event.at) }
 }
 
@@ -59,7 +59,8 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut next = Seq(0);
     let horizon = window_start(frame, &trace);
-    let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
+    let early =
+        input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
     for event in early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon)) {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);

@@ -32,37 +32,37 @@ pub const PICTURE: Picture = Picture {
 /// The height of a pipeline that is drawn alone.
 const MAIN_HEIGHT: f64 = 220.0;
 /// The minimum height of a pipeline.
-/*>>ROW_HEIGHT_MIN*/ const ROW: f64 = 66.0;
+const ROW_HEIGHT_MIN: f64 = 66.0;
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::of(canvas.frame, canvas.lang);
+    let model = Model::from_frame(canvas.frame, canvas.lang);
     let mut area = canvas.area;
     if canvas.is_narrow() {
-        let (line, rest) = area.split_top(24.0, if canvas.is_low() { 0.0 } else { 6.0 });
-        goodput(svg, canvas, &model, line);
+        let (line, rest) = area.split_top(24.0, if canvas.is_short() { 0.0 } else { 6.0 });
+        draw_goodput_line(svg, canvas, &model, line);
         area = rest;
     }
     // A phone screen fits either the pipeline or the chart, and only the chart shows the comparison with the baseline.
-    if canvas.is_narrow() && canvas.is_low() && canvas.frame.baseline.is_some() {
+    if canvas.is_narrow() && canvas.is_short() && canvas.frame.baseline.is_some() {
         charts::draw(svg, canvas, &model, area);
         return canvas.area.height;
     }
     if charts::has_alarms(canvas) && !charts::has_second_chart(canvas) {
         let (rest, line) = area.split_top(area.height - 28.0, 4.0);
-        charts::alarms_in_line(svg, canvas, line);
+        charts::draw_alarms_in_line(svg, canvas, line);
         area = rest;
     }
-    let rows = model.layers.len().min((area.height / ROW) as usize).clamp(1, 4);
+    let rows = model.layers.len().min((area.height / ROW_HEIGHT_MIN) as usize).clamp(1, 4);
     let chart_height = (area.height * if rows > 1 { 0.27 } else { 0.37 }).max(112.0);
-    let min_height = if rows > 1 { rows as f64 * (ROW + 6.0) } else { 200.0 };
-    if !canvas.is_low() && area.height - chart_height - GAP >= min_height {
+    let min_height = if rows > 1 { rows as f64 * (ROW_HEIGHT_MIN + 6.0) } else { 200.0 };
+    if !canvas.is_short() && area.height - chart_height - GAP >= min_height {
         let (rest, below) = area.split_top(area.height - chart_height - GAP, GAP);
         charts::draw(svg, canvas, &model, below);
         area = rest;
     }
     // If the chain has more layers than rows, show the first layers and the last one.
     let shown = model.layers.iter().take(rows - 1).chain(model.layers.last());
-    let gap = if area.height > rows as f64 * (ROW + 6.0) { 6.0 } else { 0.0 };
+    let gap = if area.height > rows as f64 * (ROW_HEIGHT_MIN + 6.0) { 6.0 } else { 0.0 };
     for (row, layer) in shown.enumerate() {
         pipeline::draw(svg, canvas, &model, layer, area.cell(row, [1, rows], gap));
     }
@@ -71,7 +71,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the first layer, the clients and the server that they call. Returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::of(canvas.frame, canvas.lang);
+    let model = Model::from_frame(canvas.frame, canvas.lang);
     let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;
     if let Some(layer) = model.layers.first() {
         pipeline::draw(svg, canvas, &model, layer, area);
@@ -80,7 +80,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 /// Draws the goodput in one line, for layouts in which the pipeline has no space for it.
-/*>>draw_goodput_line*/ fn goodput(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let Some(layer) = model.layers.first() else { return };
     let name = canvas.translate(Text::RequestsGoodput);
     let value = format_per_second(layer.answered);

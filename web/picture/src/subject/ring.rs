@@ -25,8 +25,14 @@ use std::rc::Rc;
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture =
-    Picture { draw, main, main_height: super::MAIN_TALL, caption: captions::caption, describe: captions::describe, knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: captions::caption,
+    describe: captions::describe,
+    knob,
+};
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
@@ -42,7 +48,7 @@ pub fn moved_share(frame: &Frame) -> Option<f64> {
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(svg, canvas) };
     let area = canvas.area;
-    let recent = RecentPicks::of(canvas.frame);
+    let recent = RecentPicks::from_frame(canvas.frame);
     let is_portrait = area.width < 1.3 * area.height;
     let (main, side) = if is_portrait {
         area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0)
@@ -74,7 +80,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Draws only the ring or grid of owners, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.main)(svg, canvas) };
-    draw_owners(svg, canvas, &owners, &RecentPicks::of(canvas.frame), canvas.area);
+    draw_owners(svg, canvas, &owners, &RecentPicks::from_frame(canvas.frame), canvas.area);
     canvas.area.height
 }
 
@@ -82,7 +88,7 @@ fn draw_owners(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &
     if owners.has_ring() {
         hash_ring::draw(svg, canvas, owners, recent, area)
     } else {
-        grids::owners(svg, canvas, owners, recent, area)
+        grids::draw_owner_grid(svg, canvas, owners, recent, area)
     }
 }
 
@@ -113,5 +119,10 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let current = owners::key_and_label(data.partitioner).0;
     let name = |key: &str| partitioners.iter().find(|entry| entry.1 == key).map_or("", |entry| lang.translate(entry.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
-    Some(Knob::categorical(lang.translate(Text::RingKnobPartitioner), current, &partitioners.map(|entry| entry.1), choice))
+    Some(Knob::categorical(
+        lang.translate(Text::RingKnobPartitioner),
+        current,
+        &partitioners.map(|entry| entry.1),
+        choice,
+    ))
 }

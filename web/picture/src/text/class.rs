@@ -6,7 +6,7 @@ use super::Lang;
 use switchyard::builtin::TITLES;
 
 /// Pairs of a class name in a scenario and its Chinese translation.
-/*>>TRANSLATIONS*/ const LINES: &[(&str, &str)] = &[
+const TRANSLATIONS: &[(&str, &str)] = &[
     ("America", "美洲"),
     ("Asia", "亚洲"),
     ("Europe", "欧洲"),
@@ -88,7 +88,7 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
     let is_translatable = GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
-    LINES.iter().find(|entry| is_translatable && entry.0 == name).map(|entry| entry.1)
+    TRANSLATIONS.iter().find(|entry| is_translatable && entry.0 == name).map(|entry| entry.1)
 }
 
 #[cfg(test)]

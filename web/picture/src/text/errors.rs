@@ -93,7 +93,7 @@ fn phrase(message: &str) -> Option<&'static str> {
 }
 
 /// Splits `template` into pairs of literal text and the name of the following placeholder, plus the trailing text. Adjacent placeholders count as one.
-/*>>parse_template*/ fn parts(template: &str) -> (Vec<(String, &str)>, String) {
+fn parse_template(template: &str) -> (Vec<(String, &str)>, String) {
     let mut placeholders = Vec::new();
     let mut literal = String::new();
     let mut rest = template;
@@ -123,7 +123,7 @@ type Value<'m> = (&'m str, bool);
 
 /// Matches `message` against `template`. Returns the number of bytes matched literally and the placeholders' values.
 fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
-    let (placeholders, end) = parts(template);
+    let (placeholders, end) = parse_template(template);
     // `{:?}` puts a string in double quotes and a `char` in single quotes.
     let match_with_quote = |quote: &str| {
         let mut rest = message;
@@ -153,7 +153,7 @@ fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Va
 
 /// Fills `template` with `values`, translating each unquoted value that is itself a message.
 fn fill_template(template: &str, values: &[Value]) -> String {
-    let (placeholders, end) = parts(template);
+    let (placeholders, end) = parse_template(template);
     let value = |name: &str| match name.parse::<usize>().ok().and_then(|index| values.get(index)) {
         Some((text, false)) => chinese(text),
         Some((text, true)) => (*text).to_owned(),
@@ -202,8 +202,8 @@ mod tests {
     #[test]
     fn chinese_templates_use_only_placeholders_of_the_english() {
         for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten() {
-            let available = parts(english).0.len();
-            for (_, name) in parts(chinese).0 {
+            let available = parse_template(english).0.len();
+            for (_, name) in parse_template(chinese).0 {
                 assert!(name.parse::<usize>().is_ok_and(|index| index < available), "{english}: {chinese}");
             }
         }

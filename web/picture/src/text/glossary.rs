@@ -5,9 +5,9 @@
 use super::{Lang, Text};
 
 /// A glossary entry: the labels that it explains, the English definition and the Chinese definition.
-/*>>Definition*/ type Line = (&'static [Text], &'static str, &'static str);
+type Definition = (&'static [Text], &'static str, &'static str);
 
-/*>>DEFINITIONS*/ const LINES: &[Line] = &[
+const DEFINITIONS: &[Definition] = &[
     (
         &[Text::FigTerm, Text::Terms],
         "A period with at most one leader. Terms are numbered; a higher number is later.",
@@ -223,8 +223,8 @@ use super::{Lang, Text};
 
 /// Returns the one-line definition of `label`, or `None` if it has no glossary entry.
 pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
-    let &(_, english, chinese) = LINES.iter().find(|(labels, _, _)| labels.contains(&label))?;
-Some(if lang == Lang::Zh { chinese } else { english })
+    let &(_, english, chinese) = DEFINITIONS.iter().find(|(labels, _, _)| labels.contains(&label))?;
+    Some(if lang == Lang::Zh { chinese } else { english })
 }
 
 #[cfg(test)]
@@ -233,7 +233,7 @@ mod tests {
 
     #[test]
     fn a_meaning_is_one_short_line_in_both_languages() {
-        for (labels, english, chinese) in LINES {
+        for (labels, english, chinese) in DEFINITIONS {
             let [english_is_formula, chinese_is_formula] = [english, chinese].map(|line| line.starts_with("= "));
             assert!(english_is_formula || english.ends_with('.'), "{english}");
             assert!(english.chars().count() <= 100, "{english}");
@@ -247,7 +247,7 @@ mod tests {
     #[test]
     fn a_label_has_one_meaning_at_most() {
         for text in Text::ALL {
-            let lines = LINES.iter().filter(|line| line.0.contains(text)).count();
+            let lines = DEFINITIONS.iter().filter(|line| line.0.contains(text)).count();
             assert!(lines <= 1, "{text:?} has {lines}");
         }
         assert_eq!(meaning(Lang::En, Text::Close), None);

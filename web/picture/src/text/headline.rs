@@ -22,7 +22,7 @@ mod tests {
     use switchyard::builtin::{self, TITLES};
 
     /// Phrases that refer to another scenario.
-    /*>>CROSS_REFERENCES*/ const POINTERS: [&str; 9] = [
+    const CROSS_REFERENCES: [&str; 9] = [
         "The same",
         "as before",
         "scenario",
@@ -34,8 +34,8 @@ mod tests {
         "护航效应中",
     ];
 
-    /*>>is_self_contained*/ fn stands_alone(text: &str) -> bool {
-        !text.starts_with('同') && !POINTERS.iter().any(|phrase| text.contains(phrase))
+    fn is_self_contained(text: &str) -> bool {
+        !text.starts_with('同') && !CROSS_REFERENCES.iter().any(|phrase| text.contains(phrase))
     }
 
     #[test]
@@ -46,7 +46,7 @@ mod tests {
                 let headline = scenario_headline(lang, key).unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
                 assert!(headline.chars().count() <= max_chars, "{key}: {headline}");
                 assert!(headline.ends_with(full_stop), "{key}: {headline}");
-                assert!(stands_alone(headline), "{key}: {headline}");
+                assert!(is_self_contained(headline), "{key}: {headline}");
                 assert!(!seen.contains(&headline), "{key}: {headline}");
                 seen.push(headline);
             }
@@ -59,7 +59,7 @@ mod tests {
         for (key, _) in TITLES {
             let english = builtin::scenario(key).unwrap().summary;
             for summary in [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&english)) {
-                assert!(stands_alone(summary), "{key}: {summary}");
+                assert!(is_self_contained(summary), "{key}: {summary}");
             }
         }
     }

@@ -9,10 +9,10 @@ use switchyard::consensus::ControlPolicy;
 use switchyard::policy::{Entry, Family, Param};
 
 /// A lookup key, a Chinese name and a one-sentence Chinese description.
-/*>>Translation*/ type Line = (&'static str, &'static str, &'static str);
+type Translation = (&'static str, &'static str, &'static str);
 
 /// The name and summary of each policy, keyed by `family/policy`.
-const POLICIES: &[Line] = &[
+const POLICIES: &[Translation] = &[
     ("queue/script", "你的策略", "脚本中 key(task, now) 的值最小的任务先运行。"),
     ("balance/script", "你的策略", "把任务交给脚本中 pick(task, nodes) 返回的节点。"),
     ("place/script", "你的策略", "把任务放到脚本中 score(task, node) 得分最高的节点上。"),
@@ -228,7 +228,7 @@ const POLICIES: &[Line] = &[
 ];
 
 /// The name and help text of each parameter, keyed by `policy.parameter`.
-const PARAMS: &[Line] = &[
+const PARAMS: &[Translation] = &[
     ("priority.preemptive", "抢占", "优先级更高的任务到达时，是否立即抢占正在运行的任务。"),
     ("priority.aging_interval", "老化间隔", "每等待多久优先级提高一级：越短老化越快，0 表示不老化。"),
     ("priority.aging_step", "老化幅度", "每个间隔优先级数字减小多少：越大老化越快。"),
@@ -426,33 +426,40 @@ pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
         ("mlfq", "iobump") => "to the front after I/O",
         (_, key) => key,
     };
-    param_line(lang, policy, param).map_or_else(|| english.replace('_', " "), |translation| translation.1.to_owned())
+    param_translation(lang, policy, param)
+        .map_or_else(|| english.replace('_', " "), |translation| translation.1.to_owned())
 }
 
 /// Returns a parameter's help text in `lang`.
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
-    param_line(lang, policy, param).map_or_else(|| pseudo::apply(param.help), |translation| translation.2)
+    param_translation(lang, policy, param).map_or_else(|| pseudo::apply(param.help), |translation| translation.2)
 }
 
-/*>>param_translation*/ fn param_line(lang: Lang, policy: &str, param: &Param) -> Option<&'static Line> {
+fn param_translation(lang: Lang, policy: &str, param: &Param) -> Option<&'static Translation> {
     if lang == Lang::Zh { chinese_param(policy, param.key) } else { None }
 }
 
-fn chinese<F: Family>(lang: Lang, key: &str) -> Option<&'static Line> {
+fn chinese<F: Family>(lang: Lang, key: &str) -> Option<&'static Translation> {
     if lang == Lang::Zh { chinese_policy(F::NAME, key) } else { None }
 }
 
-fn chinese_param(policy: &str, param: &str) -> Option<&'static Line> {
-    let belongs_to = |translation: &Line, owner: &str| {
-        translation.0.split_once('.').is_some_and(|(owners, key)| key == param && owners.split(' ').any(|candidate| candidate == owner))
+fn chinese_param(policy: &str, param: &str) -> Option<&'static Translation> {
+    let belongs_to = |translation: &Translation, owner: &str| {
+        translation
+            .0
+            .split_once('.')
+            .is_some_and(|(owners, key)| key == param && owners.split(' ').any(|candidate| candidate == owner))
     };
     let lookup = |owner| PARAMS.iter().chain(resilience::PARAMS).find(|translation| belongs_to(translation, owner));
     // Protocols share most of their parameters.
     lookup(policy).or_else(|| ControlPolicy::new(policy).and_then(|_| lookup("consensus")))
 }
 
-fn chinese_policy(family: &str, policy: &str) -> Option<&'static Line> {
-    POLICIES.iter().chain(resilience::POLICIES).find(|translation| translation.0.split_once('/') == Some((family, policy)))
+fn chinese_policy(family: &str, policy: &str) -> Option<&'static Translation> {
+    POLICIES
+        .iter()
+        .chain(resilience::POLICIES)
+        .find(|translation| translation.0.split_once('/') == Some((family, policy)))
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     let Unfinished { tasks, stuck, .. } = *unfinished;
     let since = format_time(unfinished.since);
     if lang == Lang::En {
-        return unfinished.worded(&since);
+        return unfinished.describe(&since);
     }
     let reason = fill_template(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
     match stuck {

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// The language tag of the pseudo-locale, as used in the `lang` attribute.
 pub const TAG: &str = "x-pseudo";
 
-/*>>IS_ENABLED*/ static ON: AtomicBool = AtomicBool::new(false);
+static IS_ENABLED: AtomicBool = AtomicBool::new(false);
 
 thread_local! {
     /// The cache of pseudo-localised strings. They are leaked, because the page's strings live as long as the page.
@@ -18,12 +18,12 @@ thread_local! {
 
 /// Enables pseudo-localisation if `tag` is [`TAG`], and disables it otherwise.
 pub fn init(tag: &str) {
-    ON.store(tag == TAG, Ordering::Relaxed);
+    IS_ENABLED.store(tag == TAG, Ordering::Relaxed);
 }
 
 /// Returns the pseudo-localised form of `text` if pseudo-localisation is enabled, or else `text`.
 pub fn apply(text: &'static str) -> &'static str {
-    if ON.load(Ordering::Relaxed) { stretch_cached(text) } else { text }
+    if IS_ENABLED.load(Ordering::Relaxed) { stretch_cached(text) } else { text }
 }
 
 fn stretch_cached(text: &'static str) -> &'static str {

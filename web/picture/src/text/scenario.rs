@@ -7,9 +7,9 @@ mod resilience;
 use super::{Lang, Text};
 
 /// A built-in scenario's key, group, Chinese title and Chinese summary.
-/*>>ScenarioEntry*/ type Line = (&'static str, Text, &'static str, &'static str);
+type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
 
-const LINES: &[Line] = &[
+const LINES: &[ScenarioEntry] = &[
     (
         "playground",
         Text::GroupStart,
@@ -731,7 +731,7 @@ pub const GROUPS: [Text; 19] = [
     Text::GroupFaults,
 ];
 
-const TABLES: [&[Line]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
+const TABLES: [&[ScenarioEntry]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
 const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
 
 /// The key and group of each scenario, in table order. They are extracted at compile time so that an English page does not download the Chinese texts.
@@ -760,15 +760,15 @@ pub fn scenario_group(key: &str) -> Text {
 
 /// Returns the scenario's Chinese title, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_title(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { line(key).map(|entry| entry.2) } else { None }
+    if lang == Lang::Zh { find_entry(key).map(|entry| entry.2) } else { None }
 }
 
 /// Returns the scenario's Chinese summary, or `None` if `lang` is not Chinese or `key` is unknown.
 pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { line(key).map(|entry| entry.3) } else { None }
+    if lang == Lang::Zh { find_entry(key).map(|entry| entry.3) } else { None }
 }
 
-/*>>find_entry*/ fn line(key: &str) -> Option<&'static Line> {
+fn find_entry(key: &str) -> Option<&'static ScenarioEntry> {
     TABLES.into_iter().flatten().find(|entry| entry.0 == key)
 }
 
@@ -779,7 +779,7 @@ mod tests {
     #[test]
     fn every_built_in_scenario_is_listed_in_a_shown_group() {
         for (key, _) in switchyard::builtin::SCENARIOS {
-            assert!(line(key).is_some_and(|entry| GROUPS.contains(&entry.1)), "{key} has no line here");
+            assert!(find_entry(key).is_some_and(|entry| GROUPS.contains(&entry.1)), "{key} has no line here");
         }
     }
 }

@@ -7,11 +7,11 @@ use switchyard::heal::Remedy;
 use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
 
 /// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label is the node's name.
-/*>>for_event*/ pub fn of_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
+pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     Some(match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => (Crash, Text::MarkCrashes),
         EventKind::Broken { .. } => (Crash, Text::MarkViolation),
-        EventKind::Resilience(incident) => return of_incident(incident),
+        EventKind::Resilience(incident) => return for_incident(incident),
         EventKind::Disk(DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. }) => {
             (Down, Text::MarkCorrupted)
         }
@@ -39,7 +39,7 @@ use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Re
     })
 }
 
-/*>>for_incident*/ fn of_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
+fn for_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
     Some(match incident {
         Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
         Incident::CircuitChanged { state: Circuit::Closed, .. } => (Recovered, Text::MarkCloses),
@@ -49,13 +49,13 @@ use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Re
         Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
         Incident::Healed { .. } => (Change, Text::MarkHealing),
         Incident::Reconfigured { .. } => (Change, Text::MarkSetting),
-        Incident::Elastic(adjustment) => return of_adjustment(adjustment),
-        Incident::Batch(job_event) => return of_job(job_event),
+        Incident::Elastic(adjustment) => return for_adjustment(adjustment),
+        Incident::Batch(job_event) => return for_job_event(job_event),
         _ => return None,
     })
 }
 
-/*>>for_adjustment*/ fn of_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
+fn for_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
     Some(match adjustment {
         Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
         Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => (Down, Text::MarkSpotNotice),
@@ -65,7 +65,7 @@ use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Re
     })
 }
 
-/*>>for_job_event*/ fn of_job(event: &JobEvent) -> Option<(MarkKind, Text)> {
+fn for_job_event(event: &JobEvent) -> Option<(MarkKind, Text)> {
     Some(match event {
         JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => (Down, Text::MarkJobStops),
         JobEvent::StageBegan { .. } => (Change, Text::MarkStage),

@@ -19,7 +19,7 @@ use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::{ControlView, Health};
 
 /// The number of recent events that are searched for the steps of an election.
-/*>>EVENT_WINDOW*/ const LOOK_BACK: usize = 20_000;
+const EVENT_WINDOW: usize = 20_000;
 /// The number of seconds of playback for which an election result takes priority over worker events.
 const RESULT_SECONDS: u64 = 4;
 
@@ -28,7 +28,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return end_caption(frame, lang);
     }
-    let caption = if frame.view.control.len() > 1 { of_control(frame, lang) } else { of_workers(frame, lang) };
+    let caption =
+        if frame.view.control.len() > 1 { control_plane_caption(frame, lang) } else { worker_caption(frame, lang) };
     if frame.view.broken.is_some() { with_violation(frame, lang, caption) } else { caption }
 }
 
@@ -43,38 +44,38 @@ fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCapt
     }
 }
 
-/*>>worker_caption*/ fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
+fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let narration = narrate(frame, lang);
     let view = &frame.view;
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match status::workers(view, lang) {
         _ if narration.is_news => StageCaption { text: narration.text, detail: task_summary(frame, lang) },
-        Some(text) if has_tasks_only && !frame.is_behind => {
-            StageCaption { text, detail: task_summary(frame, lang) }
-        }
+        Some(text) if has_tasks_only && !frame.is_behind => StageCaption { text, detail: task_summary(frame, lang) },
         _ => StageCaption { text: narration.text, detail: String::new() },
     }
 }
 
 /// Returns the caption for a replicated control plane. Recent faults, reads and refusals are reported unless an election is in progress. Otherwise the caption describes the leadership.
-/*>>control_plane_caption*/ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
+fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
     }
     let trace = frame.trace();
     let max_age = caption_duration(frame);
-    let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
+    let past = trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= max_age);
     let notable_event = recent
-        .find(|event| leadership_node(event).is_some() || is_news(event))
+        .find(|event| leadership_node(event).is_some() || is_notable(event))
         .filter(|event| leadership_node(event).is_none());
     let is_contested = frame.leader().is_none() && frame.view.control.iter().any(is_candidate);
     match notable_event {
-        Some(event) if !(is_contested || is_of_worker(event) && is_election_fresh(frame)) => {
-            let detail = if is_of_worker(event) { task_summary(frame, lang) } else { leadership(frame, lang) };
+        Some(event) if !(is_contested || is_worker_event(event) && is_election_fresh(frame)) => {
+            let detail = if is_worker_event(event) { task_summary(frame, lang) } else { leadership(frame, lang) };
             let text = match (&event.kind, frame.view.cuts.len()) {
                 // Cuts accumulate, but the event counts only the links that it cut.
-                (EventKind::NetworkCut { .. }, link_count @ 2..) => lang.fill(Text::StandCut, &[&link_count.to_string()]),
+                (EventKind::NetworkCut { .. }, link_count @ 2..) => {
+                    lang.fill(Text::ControlStatusCut, &[&link_count.to_string()])
+                }
                 _ => headline(frame, lang, event),
             };
             StageCaption { text, detail }
@@ -87,7 +88,7 @@ fn is_candidate(node: &ControlView) -> bool {
     is_awake(node) && matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
 }
 
-/*>>is_notable*/ fn is_news(event: &Event) -> bool {
+fn is_notable(event: &Event) -> bool {
     match &event.kind {
         EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. } | EventKind::OrderRefused { .. } => true,
         EventKind::Disk(_) => true,
@@ -99,7 +100,7 @@ fn is_candidate(node: &ControlView) -> bool {
 }
 
 /// Returns whether `event` concerns a worker and is unrelated to leadership.
-/*>>is_worker_event*/ fn is_of_worker(event: &Event) -> bool {
+fn is_worker_event(event: &Event) -> bool {
     node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
 }
 
@@ -111,7 +112,7 @@ fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
 fn is_election_fresh(frame: &Frame) -> bool {
     let trace = frame.trace();
     let max_age_micros = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
-    let past = trace.until(frame.view.next).rev().take(LOOK_BACK);
+    let past = trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     frame.playing
         && past
             .take_while(|event| frame.view.now.since(event.at).0 <= max_age_micros)
@@ -124,18 +125,19 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
         return None;
     }
     let trace = frame.trace();
-    let past = || trace.until(frame.view.next).rev().take(LOOK_BACK);
+    let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     let (node, event) = past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
     let since = || past().take_while(|later| later.seq > event.seq);
     let caption = match event.kind {
         _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
-            Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
-                StageCaption { text: lang.fill(Text::StoryLost, &[&node.name]), detail: headline(frame, lang, refusal) }
-            }
+            Some(refusal) if is_awake(node) && has_lost(frame, node, event) => StageCaption {
+                text: lang.fill(Text::CaptionLost, &[&node.name]),
+                detail: headline(frame, lang, refusal),
+            },
             _ => current_state_caption(frame, lang),
         },
         EventKind::ReplicaCrashed { .. } => {
-            StageCaption { text: lang.fill(Text::StoryCrashed, &[&node.name]), detail: after_crash(frame, lang) }
+            StageCaption { text: lang.fill(Text::CaptionCrashed, &[&node.name]), detail: after_crash(frame, lang) }
         }
         EventKind::Consensus { ref note } => match **note {
             Why::BecameLeader { granted, voters, .. } => elected_caption(frame, lang, event, [granted, voters]),
@@ -165,7 +167,8 @@ fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
 
 /// Returns whether `event` recently started a campaign that has since failed.
 fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
-    let became_candidate = matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
+    let became_candidate =
+        matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
     became_candidate && node.replica.role == Role::Follower && is_recent(frame, event)
 }
 
@@ -178,36 +181,36 @@ fn elected_caption(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: 
     let name = super::site_name(frame, lang, event.site);
     let voters_for = voters_for(frame, lang, event);
     let text = if voters_for.is_empty() {
-        lang.fill(Text::StoryLeadsAlone, &[&name])
+        lang.fill(Text::CaptionLeadsAlone, &[&name])
     } else {
-        lang.fill(Text::StoryLeads, &[&name, &voters_for])
+        lang.fill(Text::CaptionLeads, &[&name, &voters_for])
     };
-    let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
+    let majority = lang.fill(Text::CaptionMajority, &[&granted.to_string(), &voters.to_string()]);
     StageCaption { text, detail: majority + &task_summary(frame, lang) }
 }
 
 /// Returns the caption for a candidate: the reason for its campaign and its progress.
 fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> StageCaption {
     let trace = frame.trace();
-    let past = || trace.until(frame.view.next).rev().take(LOOK_BACK);
+    let past = || trace.until(frame.view.next).rev().take(EVENT_WINDOW);
     let is_transfer_target = matches!(&event.kind, EventKind::Consensus { note }
         if matches!(**note, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
     // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts usually vary by a factor of two. A shorter silence means that the timer was fired early.
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
     let text = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
-        _ if is_transfer_target => lang.fill(Text::StoryStandsAsHeir, &[&node.name]),
+        _ if is_transfer_target => lang.fill(Text::CaptionStandsAsHeir, &[&node.name]),
         Some(silence) => {
-            lang.fill(Text::StoryStandsAfter, &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")])
+            lang.fill(Text::CaptionStandsAfter, &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")])
         }
-        None => lang.fill(Text::StoryStands, &[&node.name]),
+        None => lang.fill(Text::CaptionStands, &[&node.name]),
     };
     let supporters = format_names(frame, lang, &votes(past(), node.id));
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
     let detail = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
         Some(refusal) => headline(frame, lang, refusal),
-        None if !reaches_majority(&frame.view, node) => lang.fill(Text::StoryAsksInVain, &[&needed]),
-        None if supporters.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
-        None => lang.fill(Text::StoryYes, &[&supporters, &needed]),
+        None if !reaches_majority(&frame.view, node) => lang.fill(Text::CaptionAsksInVain, &[&needed]),
+        None if supporters.is_empty() => lang.fill(Text::CaptionAsks, &[&needed]),
+        None => lang.fill(Text::CaptionYes, &[&supporters, &needed]),
     };
     StageCaption { text, detail }
 }
@@ -216,7 +219,7 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
 pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
     let Site::Control(node) = event.site else { return String::new() };
     let trace = frame.trace();
-    format_names(frame, lang, &votes(trace.until(event.seq).rev().take(LOOK_BACK), node))
+    format_names(frame, lang, &votes(trace.until(event.seq).rev().take(EVENT_WINDOW), node))
 }
 
 /// Returns the control node of `event` if the event may affect leadership: a crash, or a change to a role other than follower.

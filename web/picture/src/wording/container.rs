@@ -21,7 +21,9 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
         EventKind::ContainerPlaced { container, node, attempt, .. } => {
             fill(Text::EvContainerPlaced, &[&container_name(container), &node_name(node), &attempt.to_string()])
         }
-        EventKind::ContainerUnplaced { container, .. } => fill(Text::EvContainerUnplaced, &[&container_name(container)]),
+        EventKind::ContainerUnplaced { container, .. } => {
+            fill(Text::EvContainerUnplaced, &[&container_name(container)])
+        }
         EventKind::ContainerPulling { container, node, due } => {
             fill(Text::EvContainerPulling, &[&node_name(node), &container_name(container), &format_time(due)])
         }
@@ -32,14 +34,18 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             fill(Text::EvContainerRestarted, &[&container_name(container), &node_name(node), &restarts.to_string()])
         }
         EventKind::ContainerHealthy { container, .. } => fill(Text::EvContainerHealthy, &[&container_name(container)]),
-        EventKind::HealthCheckFailed { container, failures: 0, .. } => fill(Text::EvCheckEarly, &[&container_name(container)]),
+        EventKind::HealthCheckFailed { container, failures: 0, .. } => {
+            fill(Text::EvCheckEarly, &[&container_name(container)])
+        }
         EventKind::HealthCheckFailed { container, failures, retries, .. } => {
             fill(Text::EvCheckFailed, &[&container_name(container), &failures.to_string(), &retries.to_string()])
         }
         EventKind::ContainerUnhealthy { container, node } => {
             fill(Text::EvContainerUnhealthy, &[&container_name(container), &node_name(node)])
         }
-        EventKind::ContainerUnready { container, node } => fill(Text::EvContainerUnready, &[&container_name(container), &node_name(node)]),
+        EventKind::ContainerUnready { container, node } => {
+            fill(Text::EvContainerUnready, &[&container_name(container), &node_name(node)])
+        }
         EventKind::ContainerExited { container, node, exit } => {
             let text = match exit {
                 Exit::Completed => Text::EvExitCompleted,
@@ -85,9 +91,10 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             fill(Text::EvServiceFailed, &[&service_name(service), &failures.to_string()])
         }
         EventKind::NodeDraining { node } => fill(Text::EvDraining, &[&node_name(node)]),
-        EventKind::DrainBlocked { container, node, ready, must_stay } => {
-            fill(Text::EvDrainBlocked, &[&container_name(container), &node_name(node), &ready.to_string(), &must_stay.to_string()])
-        }
+        EventKind::DrainBlocked { container, node, ready, must_stay } => fill(
+            Text::EvDrainBlocked,
+            &[&container_name(container), &node_name(node), &ready.to_string(), &must_stay.to_string()],
+        ),
         EventKind::NodeDrained { node } => fill(Text::EvDrained, &[&node_name(node)]),
         EventKind::NodeUncordoned { node } => fill(Text::EvUncordoned, &[&node_name(node)]),
         EventKind::ServicesSwitched { up: true } => lang.translate(Text::EvServicesUp).to_owned(),
@@ -132,7 +139,7 @@ pub fn verdict_text(verdict: Verdict) -> Text {
         Verdict::Proved => Text::SearchProved,
         Verdict::Unproved => Text::SearchUnproved,
         Verdict::Down => Text::RuledDown,
-        Verdict::NoRoom => Text::RuledNoRoom,
+        Verdict::NoRoom => Text::RuledNoCapacity,
         Verdict::TooSmall => Text::RuledTooSmall,
         Verdict::Excluded => Text::VerdictExcluded,
         Verdict::Cordoned => Text::RuledCordoned,

@@ -33,8 +33,11 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
     let session = frame.session();
     let event = session.trace().get(seq)?;
     let reason = decision_reason(&event.kind)?;
-    let rule = RuleText::of(lang, reason.rule);
-    let eligible = session.trace().candidates(seq).filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+    let rule = RuleText::new(lang, reason.rule);
+    let eligible = session
+        .trace()
+        .candidates(seq)
+        .filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
     let compared = eligible.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
         let name = candidate_name(frame, lang, candidate.who);
@@ -95,21 +98,24 @@ impl ScoreKind {
 
 impl RuleText {
     /// Describes the policy at `index` in family `F`. `script_label` names the scores if the policy is a script.
-    /*>>from_policy*/ fn of_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
+    fn from_policy<F: Family>(lang: Lang, index: u8, script_label: Text) -> Option<Self> {
         let entry = F::entry_at(index.into())?;
-        let score_kind =
-            if entry.key == script::KEY { ScoreKind::Scripted(script_label) } else { ScoreKind::Measured(entry.measure) };
+        let score_kind = if entry.key == script::KEY {
+            ScoreKind::Scripted(script_label)
+        } else {
+            ScoreKind::Measured(entry.measure)
+        };
         Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, score_kind: Some(score_kind) })
     }
 
     /// Returns the description of `rule` in `lang`.
-    /*>>new*/ pub fn of(lang: Lang, rule: Rule) -> Self {
+    pub fn new(lang: Lang, rule: Rule) -> Self {
         let plain = |text: Text| Self { name: lang.translate(text), source: "", score_kind: None };
         let or_default = |description: Option<Self>| description.unwrap_or(plain(Text::RuleOrder));
         match rule {
-            Rule::Queue(index) => or_default(Self::of_policy::<Queue>(lang, index, Text::ScriptKey)),
-            Rule::Balance(index) => or_default(Self::of_policy::<Balance>(lang, index, Text::ScriptActive)),
-            Rule::Place(index) => or_default(Self::of_policy::<Place>(lang, index, Text::ScriptScore)),
+            Rule::Queue(index) => or_default(Self::from_policy::<Queue>(lang, index, Text::ScriptKey)),
+            Rule::Balance(index) => or_default(Self::from_policy::<Balance>(lang, index, Text::ScriptActive)),
+            Rule::Place(index) => or_default(Self::from_policy::<Place>(lang, index, Text::ScriptScore)),
             Rule::Slice => plain(Text::RuleSlice),
             Rule::Order => plain(Text::RuleOrder),
             Rule::Inherited => plain(Text::RuleInherited),

@@ -19,8 +19,11 @@ const FINDINGS_MAX: usize = 2;
 pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     // The session's progress describes only the shown branch. Other frames share the session but have their own views.
     let unfinished = (frame.side == StageSide::Shown).then(|| frame.session().world().progress().unfinished).flatten();
-    let (stuck, in_progress) =
-        if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0) { (unfinished, None) } else { (None, unfinished) };
+    let (stuck, in_progress) = if unfinished.as_ref().is_some_and(|unfinished| unfinished.stuck > 0) {
+        (unfinished, None)
+    } else {
+        (None, unfinished)
+    };
     let mut sentences = Vec::new();
     if let Some(violation) = violation(frame, lang) {
         sentences.push(violation);
@@ -65,8 +68,13 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     let was_read = frame.session().scenario().script.iter().any(|step| matches!(step.input, Input::Read(_)));
     let mut found = Vec::new();
     found.extend((was_read && control.stale_reads == 0).then(|| lang.fill(Text::EndStale, &["0"])));
-    found.extend(counted.iter().filter(|entry| entry.0 > 0).map(|&(count, singular, plural)| lang.count(count, singular, plural)));
-    found.extend(incident::answers(frame, lang));
+    found.extend(
+        counted
+            .iter()
+            .filter(|entry| entry.0 > 0)
+            .map(|&(count, singular, plural)| lang.count(count, singular, plural)),
+    );
+    found.extend(incident::request_summary(frame, lang));
     found.extend(view.metrics.availability().map(|availability| {
         fill_text(lang, Text::EndAvailable, &[&format_decimal(availability.measured * 100.0, 3), &availability.outages])
     }));

@@ -34,7 +34,9 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
         Incident::TaskDropped { task, reason, queue, .. } => {
             fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &explain(reason)])
         }
-        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&location, &lang.translate(circuit_text(state))]),
+        Incident::CircuitChanged { state, .. } => {
+            fill(Text::EvCircuit, &[&location, &lang.translate(circuit_text(state))])
+        }
         Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&location, &frame.node_name(node)]),
         Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&location, &incarnation]),
         Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&location, &format_duration(after)]),
@@ -44,9 +46,10 @@ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> St
         }
         Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
         Incident::CommonFailure { units } => fill(Text::EvCommonFailure, &[&units]),
-        Incident::TookOver { lost, .. } => {
-            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&location, &format_duration(lost)])
-        }
+        Incident::TookOver { lost, .. } => fill(
+            if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost },
+            &[&location, &format_duration(lost)],
+        ),
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
         Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&format_duration(span)]),
         Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.translate(part_text(part))]),
@@ -151,14 +154,14 @@ pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
         return Some(lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
     };
     if metrics.abandoned.is_empty() {
-        answers(frame, lang)
+        request_summary(frame, lang)
     } else {
-        Some(lang.translate(Text::ClientsStoryWasted).to_owned())
+        Some(lang.translate(Text::ClientsCaptionWasted).to_owned())
     }
 }
 
 /// Summarises the answered and failed requests, or returns `None` if the run has no clients.
-/*>>request_summary*/ pub(super) fn answers(frame: &Frame, lang: Lang) -> Option<String> {
+pub(super) fn request_summary(frame: &Frame, lang: Lang) -> Option<String> {
     let metrics = frame.view.metrics.clients()?;
-    Some(fill_text(lang, Text::ClientsStory, &[&metrics.answered, &metrics.requests, &metrics.failed]))
+    Some(fill_text(lang, Text::ClientsCaption, &[&metrics.answered, &metrics.requests, &metrics.failed]))
 }

@@ -9,15 +9,15 @@ use switchyard::view::ControlView;
 /// Returns the name of a safety property.
 pub fn invariant_text(invariant: Invariant) -> Text {
     match invariant {
-        Invariant::ElectionSafety => Text::PromiseElection,
-        Invariant::LeaderAppendOnly => Text::PromiseAppendOnly,
-        Invariant::LogMatching => Text::PromiseMatching,
-        Invariant::LeaderCompleteness => Text::PromiseCompleteness,
-        Invariant::StateMachineSafety => Text::PromiseStateMachine,
-        Invariant::ExactlyOnce => Text::PromiseOnce,
-        Invariant::Fencing => Text::PromiseFencing,
-        Invariant::PeriodOrder => Text::PromisePeriods,
-        Invariant::OneLease => Text::PromiseLease,
+        Invariant::ElectionSafety => Text::GuaranteeElection,
+        Invariant::LeaderAppendOnly => Text::GuaranteeAppendOnly,
+        Invariant::LogMatching => Text::GuaranteeMatching,
+        Invariant::LeaderCompleteness => Text::GuaranteeCompleteness,
+        Invariant::StateMachineSafety => Text::GuaranteeStateMachine,
+        Invariant::ExactlyOnce => Text::GuaranteeOnce,
+        Invariant::Fencing => Text::GuaranteeFencing,
+        Invariant::PeriodOrder => Text::GuaranteePeriods,
+        Invariant::OneLease => Text::GuaranteeLease,
     }
 }
 
@@ -35,7 +35,7 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
         Invariant::OneLease => Text::BreachLease,
     };
     let name = frame.replica_name(violation.replica);
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     vocabulary.fill(text, &[&name, &vocabulary.term_label(violation.term), &violation.index.to_string()])
 }
 

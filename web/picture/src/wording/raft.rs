@@ -30,7 +30,8 @@ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> S
                 VoteRule::StaleTerm => lang.fill(Text::VoteStale, &[&own_term.to_string()]),
                 VoteRule::AlreadyVoted => lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)]),
                 VoteRule::LogBehind => {
-                    let last_entries = [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
+                    let last_entries =
+                        [candidate_last.term.0, candidate_last.index.0, own_last.term.0, own_last.index.0];
                     lang.fill(Text::VoteBehind, &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str))
                 }
             };

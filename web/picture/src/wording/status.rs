@@ -18,30 +18,32 @@ pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
 
 /// Describes the current leader, or the reason why there is none.
 pub fn leadership(frame: &Frame, lang: Lang) -> String {
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang
-            .translate(if can_elect(&frame.view) { Text::StandVacant } else { Text::StandNoMajority })
+            .translate(if can_elect(&frame.view) { Text::ControlStatusVacant } else { Text::ControlStatusNoMajority })
             .to_owned();
     };
-    let is_rival_leader = |node: &&ControlView| node.id != leader.id && node.replica.role == Role::Leader && is_awake(node);
+    let is_rival_leader =
+        |node: &&ControlView| node.id != leader.id && node.replica.role == Role::Leader && is_awake(node);
     let deposed = frame.view.control.iter().find(is_rival_leader).map(|node| node.name.as_str());
     let text = match deposed {
-        _ if leader.health == Health::Paused => Text::StandFrozen,
-        _ if leader.stale => Text::StandDeposed,
-        _ if effective_leader(frame).is_none() => Text::StandMinority,
-        Some(_) => Text::StandLeadsTwo,
-        None => Text::StandLeads,
+        _ if leader.health == Health::Paused => Text::ControlStatusFrozen,
+        _ if leader.stale => Text::ControlStatusDeposed,
+        _ if effective_leader(frame).is_none() => Text::ControlStatusMinority,
+        Some(_) => Text::ControlStatusLeadsTwo,
+        None => Text::ControlStatusLeads,
     };
-    vocabulary.fill(text, &[&leader.name, &vocabulary.term_label(leader.replica.current_term), deposed.unwrap_or_default()])
+    vocabulary
+        .fill(text, &[&leader.name, &vocabulary.term_label(leader.replica.current_term), deposed.unwrap_or_default()])
 }
 
 /// Describes the effect of a control node's crash on the remaining nodes.
 pub fn after_crash(frame: &Frame, lang: Lang) -> String {
     let text = match effective_leader(frame) {
-        Some(_) if is_leased(&frame.view) => Text::StoryCrashedOther,
-        Some(_) => Text::StoryCrashedFollower,
-        None if frame.leader().is_none() && can_elect(&frame.view) => Text::StoryCrashedLeader,
+        Some(_) if is_leased(&frame.view) => Text::CaptionCrashedOther,
+        Some(_) => Text::CaptionCrashedFollower,
+        None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
         None => return leadership(frame, lang),
     };
     lang.translate(text).to_owned()
@@ -54,15 +56,15 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
     let total = members().count();
     let busy = members().filter(|worker| !worker.running.is_empty()).count();
     (total > 1).then(|| match (down().next(), down().count()) {
-        (None, _) => fill_text(lang, Text::StandBusy, &[&busy, &total]),
-        (Some(worker), 1) => fill_text(lang, Text::StandOneDown, &[&worker.name, &busy, &(total - 1)]),
-        (_, count) => fill_text(lang, Text::StandDown, &[&count, &total]),
+        (None, _) => fill_text(lang, Text::ControlStatusBusy, &[&busy, &total]),
+        (Some(worker), 1) => fill_text(lang, Text::ControlStatusOneDown, &[&worker.name, &busy, &(total - 1)]),
+        (_, count) => fill_text(lang, Text::ControlStatusDown, &[&count, &total]),
     })
 }
 
 /// Describes the violated safety property and how it was violated, or returns `None` if there is no violation.
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
-    let property = Vocabulary::of(&frame.view, lang).translate(invariant_text(violation.invariant));
-    Some(lang.fill(Text::StandViolated, &[&property, &describe_violation(frame, lang, violation)]))
+    let property = Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));
+    Some(lang.fill(Text::ControlStatusViolated, &[&property, &describe_violation(frame, lang, violation)]))
 }

@@ -33,7 +33,7 @@ pub fn ordinal(view: &View, term: Term) -> u64 {
 
 impl Vocabulary {
     /// Returns the vocabulary of the run's protocol in `lang`.
-    /*>>from_view*/ pub fn of(view: &View, lang: Lang) -> Self {
+    pub fn from_view(view: &View, lang: Lang) -> Self {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
         let terminology = profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
         let period = terminology.map(|names| names[0]);
@@ -152,11 +152,12 @@ mod tests {
             for lang in [Lang::En, Lang::Zh] {
                 assert!(mistake_question(&frame.view, lang).is_some());
                 for description in frame.trace().until(frame.view.next).map(|event| sentence(&frame, lang, event)) {
-                    let is_malformed = description.is_empty() || ["{", "term", "任期"].iter().any(|word| description.contains(word));
+                    let is_malformed =
+                        description.is_empty() || ["{", "term", "任期"].iter().any(|word| description.contains(word));
                     assert!(!is_malformed, "{}: {description}", mistake.key);
                 }
             }
-            let vocabulary = Vocabulary::of(&frame.view, Lang::Zh);
+            let vocabulary = Vocabulary::from_view(&frame.view, Lang::Zh);
             assert!(frame.view.control.iter().all(|node| !vocabulary.role_label(node).is_ascii()), "{}", mistake.key);
         }
     }

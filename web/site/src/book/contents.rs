@@ -4,7 +4,7 @@ use crate::learn::element::escaped;
 use mdbook_driver::book::{BookItem, Chapter};
 
 /// The link to the single-page print version.
-/*>>PRINT_LINK*/ pub const PRINT: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
+pub const PRINT_LINK: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
 
 /// Returns the chapters as an HTML list of links. Only the branch that contains the current page, `file`, lists its subchapters.
 pub fn list(items: &[BookItem], file: &str) -> String {

@@ -31,16 +31,16 @@ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
         return Some(title.to_owned());
     }
     if let Some(chapter) = target.strip_prefix("../en/") {
-        return Some(format!("{}/en/{chapter}", book.place.folder()));
+        return Some(format!("{}/en/{chapter}", book.section.folder()));
     }
     let (folder, rest) = target.strip_prefix("../../")?.split_once('/')?;
     let other = BOOKS.iter().find(|other| other.source_folder == folder)?;
-    Some(format!("{}/{rest}", other.place.folder()))
+    Some(format!("{}/{rest}", other.section.folder()))
 }
 
 /// Makes `address` relative to the pages of `book`. Links within the book keep the reader's language, since even an English-only chapter has a page in both.
 fn relative(book: &Book, address: &str) -> String {
-    let path_in_book = address.strip_prefix(book.place.folder());
+    let path_in_book = address.strip_prefix(book.section.folder());
     let page = path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
     page.map_or_else(|| book.root_path() + address, str::to_owned)
 }

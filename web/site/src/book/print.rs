@@ -36,7 +36,8 @@ pub fn dedup_run_links(page: &str) -> String {
 fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
     let opening = format!("<{name} {attribute}");
     let closing = format!("</{name}>");
-    let count_opening_tags = |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
+    let count_opening_tags =
+        |text: &str| text.matches(&format!("<{name} ")).count() + text.matches(&format!("<{name}>")).count();
     let mut out = String::with_capacity(page.len());
     let mut rest = page;
     while let Some((before, after)) = rest.split_once(&opening) {

@@ -68,7 +68,8 @@ mod tests {
             <figure><svg><text>no</text></svg><p class=\"open\"><a>no</a></p><dl><dt>no</dt></dl><figcaption>One.</figcaption></figure>\
             <h2 id=\"b\"><a href=\"#b\">排队</a></h2><p>先来先服务</p><details><p>secret</p></details></main><p>end</p>";
         let found = sections("q.html", html);
-        let actual: Vec<_> = found.iter().map(|part| [part.href.as_str(), &part.page, &part.title, &part.text]).collect();
+        let actual: Vec<_> =
+            found.iter().map(|part| [part.href.as_str(), &part.page, &part.title, &part.text]).collect();
         assert_eq!(
             actual,
             [

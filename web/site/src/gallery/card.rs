@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{Builtin, Group, builtins};
 use switchyard_picture::text::{GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// The recommended starting scenarios. All but the first also appear under their own topics.
 pub const SAMPLES: [&str; 8] =
@@ -25,10 +25,10 @@ pub struct Topic {
 /// A scenario or an experiment.
 pub struct Card {
     /// The site section that opens this card: the playground or the laboratory.
-    /*>>section*/ place: Place,
+    section: SiteSection,
     key: &'static str,
     title: String,
-    /*>>headline*/ sentence: String,
+    headline: String,
     /// Additional text for the site search.
     summary: String,
     pub related: Vec<Link>,
@@ -41,14 +41,14 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     for group in GROUPS {
         let group_keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
         let keys = group_keys.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
-        let card = |key| Ok(Card { related: related.of_scenario(key)?, ..Card::of_scenario(key, lang)? });
+        let card = |key| Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? });
         let cards = keys.map(card).collect::<Result<_>>()?;
         topics.push(Topic { id: anchor(Lang::En.translate(group)), title: lang.translate(group).to_owned(), cards });
     }
     for group in Group::ALL {
-        let card = |builtin| Card { related: related.of_experiments(group), ..Card::of_experiment(builtin, lang) };
+        let card = |builtin| Card { related: related.for_experiments(group), ..Card::from_experiment(builtin, lang) };
         let cards = builtins().filter(|builtin| builtin.group == group).map(card).collect();
-        let title = [Place::Laboratory.name(lang), lang.pick(": ", "："), group.title().of(lang)].concat();
+        let title = [SiteSection::Laboratory.name(lang), lang.pick(": ", "："), group.title().get(lang)].concat();
         topics.push(Topic { id: anchor(&group.title().en), title, cards });
     }
     topics.retain(|topic| !topic.cards.is_empty());
@@ -61,25 +61,25 @@ fn anchor(title: &str) -> String {
 }
 
 impl Card {
-    /*>>from_scenario*/ pub fn of_scenario(key: &'static str, lang: Lang) -> Result<Self> {
+    pub fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
         let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
         Ok(Self {
-            place: Place::Playground,
+            section: SiteSection::Playground,
             key,
             title: scenario_title(lang, key).unwrap_or(&scenario.title).to_owned(),
-            sentence: scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?.to_owned(),
+            headline: scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?.to_owned(),
             summary: scenario_summary(lang, key).unwrap_or(&scenario.summary).to_owned(),
             related: Vec::new(),
         })
     }
 
-    /*>>from_experiment*/ fn of_experiment(builtin: &Builtin, lang: Lang) -> Self {
-        let [title, headline] = [builtin.title(), builtin.summary()].map(|text| text.of(lang).to_owned());
+    fn from_experiment(builtin: &Builtin, lang: Lang) -> Self {
+        let [title, headline] = [builtin.title(), builtin.summary()].map(|text| text.get(lang).to_owned());
         Self {
-            place: Place::Laboratory,
+            section: SiteSection::Laboratory,
             key: builtin.name,
             title,
-            sentence: headline,
+            headline,
             summary: String::new(),
             related: Vec::new(),
         }
@@ -87,7 +87,7 @@ impl Card {
 
     /// Returns the URL that opens this card, relative to the site root.
     pub fn address(&self) -> String {
-        format!("{}/#{}", self.place.folder(), self.key)
+        format!("{}/#{}", self.section.folder(), self.key)
     }
 
     /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The image has no alt text, since it adds nothing to the headline.
@@ -95,22 +95,22 @@ impl Card {
         let link = |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));
         format!(
             "<li><img src=\"{thumbnails}{}\" alt=\"\" loading=\"lazy\"><h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
-            thumbnail::file(self.place, self.key),
+            thumbnail::file(self.section, self.key),
             self.address(),
             escaped(&self.title),
-            escaped(&self.sentence),
+            escaped(&self.headline),
             self.related.iter().map(link).collect::<String>(),
         )
     }
 
     /// Returns the card's entry in the search data.
     pub fn search_entry(&self, lang: Lang) -> Value {
-        let kind = match self.place {
-            Place::Laboratory => lang.pick("Experiment", "实验"),
+        let kind = match self.section {
+            SiteSection::Laboratory => lang.pick("Experiment", "实验"),
             _ => lang.pick("Scenario", "场景"),
         };
         let href = format!("../../{}", self.address());
-        let text = format!("{} {}", self.sentence, self.summary);
+        let text = format!("{} {}", self.headline, self.summary);
         json!({ "href": href, "kind": kind, "page": self.title, "title": "", "text": text, "keywords": self.key })
     }
 }

@@ -14,7 +14,7 @@ use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, scenario_group};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// A scenario that has the default policy of every family.
 const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
@@ -42,7 +42,7 @@ impl RelatedPages {
     }
 
     /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers the lesson that runs the scenario most often, then one that uses the policy, then one with the same kind of picture.
-    /*>>for_scenario*/ pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
+    pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::scenario(key).context("a built-in scenario")?;
         let policy = self.policy(key, &scenario)?;
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
@@ -57,17 +57,17 @@ impl RelatedPages {
             let first = self.lessons.using_policy(policy?).next()?;
             best_lesson(&topic_run_count).filter(|_| topic_run_count(first) == 0).or(Some(first))
         });
-        let picture = PictureKind::of(&scenario);
-        let lesson =
-            lesson.or_else(|| Picture::of_kind(picture).and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture))));
+        let picture = PictureKind::from_scenario(&scenario);
+        let lesson = lesson
+            .or_else(|| Picture::of_kind(picture).and_then(|_| best_lesson(&|lesson| lesson.picture_count(picture))));
         let page = policy.map(|policy| {
-            self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
+            self.link(SiteSection::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });
         Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
     }
 
     /// Returns a link to the lesson for a group of experiments, if there is one.
-    /*>>for_experiments*/ pub fn of_experiments(&self, group: Group) -> Vec<Link> {
+    pub fn for_experiments(&self, group: Group) -> Vec<Link> {
         let file = match group {
             Group::Consistency => "linearizable.html",
             Group::Coordination => "leases.html",
@@ -79,7 +79,7 @@ impl RelatedPages {
 
     /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose reference page demonstrates this scenario, then the first in the families relevant to its picture. A default policy counts only if the picture illustrates that very decision.
     fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
-        let (families, default): (&[&str], _) = match PictureKind::of(scenario) {
+        let (families, default): (&[&str], _) = match PictureKind::from_scenario(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
             PictureKind::Balance => (&["heal", "balance"], "balance"),
             PictureKind::Ring if scenario.data.is_none() => (&["balance"], ""),
@@ -97,14 +97,18 @@ impl RelatedPages {
         let chosen = || families.iter().copied().flat_map(in_family).filter(is_chosen);
         let is_demonstrated = |policy: &&Policy| policy.demo_scenario() == Some(key);
         let demonstrated = || self.policies.iter().filter(is_chosen).find(is_demonstrated);
-        Ok(chosen().find(is_demonstrated).or_else(demonstrated).or_else(|| chosen().next()).or_else(|| in_family(default).next()))
+        Ok(chosen()
+            .find(is_demonstrated)
+            .or_else(demonstrated)
+            .or_else(|| chosen().next())
+            .or_else(|| in_family(default).next()))
     }
 
     fn lesson(&self, lesson: &Lesson) -> Link {
-        self.link(Place::Lessons, &lesson.file, self.lang.pick("Lesson: ", "课程："), &lesson.title)
+        self.link(SiteSection::Lessons, &lesson.file, self.lang.pick("Lesson: ", "课程："), &lesson.title)
     }
 
-    fn link(&self, section: Place, file: &str, kind: &str, title: &str) -> Link {
+    fn link(&self, section: SiteSection, file: &str, kind: &str, title: &str) -> Link {
         Link {
             href: format!("../../{}/{}/{file}", section.folder(), folder_of(self.lang)),
             label: [kind, title].concat(),
@@ -131,7 +135,7 @@ mod tests {
     #[test]
     fn a_scenario_leads_to_the_page_of_its_own_policy() {
         let related = RelatedPages::read(Lang::En).unwrap();
-        let links = |key| related.of_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>();
+        let links = |key| related.for_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>();
         assert_eq!(links("convoy-fcfs"), ["../../learn/en/shortest.html", "../../reference/en/queue-fcfs.html"]);
         assert_eq!(links("detect-swim"), ["../../learn/en/detectors.html", "../../reference/en/detect-swim.html"]);
         assert_eq!(links("paxos-duel").last().unwrap(), "../../reference/en/consensus-paxos.html");

@@ -12,7 +12,7 @@ use switchyard_diagram::{Judged, Options, View};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{Kind, Request, draw};
 use switchyard_picture::subject::Picture;
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 
 /// Drawing width of a scenario's picture, in CSS pixels.
 const WIDTH: u32 = 760;
@@ -24,19 +24,19 @@ const DIAGRAM_WIDTH: u32 = 480;
 const THREADS: usize = 4;
 
 /// Returns the file name of a thumbnail.
-pub fn file(section: Place, key: &str) -> String {
+pub fn file(section: SiteSection, key: &str) -> String {
     format!("{}-{key}.svg", section.folder())
 }
 
 /// Writes all thumbnails into the language folders under `out`.
 pub fn write_all(out: &Path) -> Result<()> {
-    let scenarios = TITLES.iter().map(|(key, _)| (Place::Playground, *key));
-    let subjects: Vec<_> = scenarios.chain(builtins().map(|builtin| (Place::Laboratory, builtin.name))).collect();
+    let scenarios = TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
+    let subjects: Vec<_> = scenarios.chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name))).collect();
     let style = style()?;
-    let write = |&(section, key): &(Place, &str)| {
+    let write = |&(section, key): &(SiteSection, &str)| {
         let svgs = match section {
-            Place::Laboratory => of_experiment(key),
-            _ => of_scenario(builtin::scenario(key).context("a built-in scenario")?),
+            SiteSection::Laboratory => draw_experiment(key),
+            _ => draw_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
             fs::write(out.join(folder).join(file(section, key)), crop(&svg, &style).context("a picture has a size")?)?;
@@ -77,21 +77,23 @@ fn crop(svg: &str, style: &str) -> Option<String> {
     let height: f64 = height.parse().ok()?;
     let cropped_height = (width / 1.5).round();
     let top = ((height - cropped_height) / 2.0).min(0.0);
-    Some(format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {cropped_height}\">{style}{svg}</svg>"))
+    Some(format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {cropped_height}\">{style}{svg}</svg>"
+    ))
 }
 
-/*>>draw_scenario*/ fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
+fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
     let at = busy_time(&scenario)?;
-    let width = if Picture::of(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
+    let width = if Picture::for_scenario(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
     let request = |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };
     Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
 }
 
-/*>>draw_experiment*/ fn of_experiment(name: &str) -> Result<[String; 2]> {
+fn draw_experiment(name: &str) -> Result<[String; 2]> {
     let subject = LabInput::open(name).map_err(Error::msg)?;
     let Some(recording) = subject.recording().map_err(Error::msg)? else {
-        return of_scenario(Scenario::parse(&subject.about().text)?);
+        return draw_scenario(Scenario::parse(&subject.about().text)?);
     };
     let view = if recording.history.is_some() { View::Operations } else { View::Messages };
     let judged = Judged::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;

@@ -28,7 +28,7 @@ pub fn form(lang: Lang) -> Result<String> {
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
     let coding_options = CODE_EXERCISES.iter().filter_map(|(key, _)| {
-        let title = escaped(Assignment::builtin(key)?.file().title.say(lang.code()));
+        let title = escaped(Assignment::builtin(key)?.file().title.translate(lang.code()));
         Some(format!("<option value=\"{key}\">{title}</option>"))
     });
     let coding =

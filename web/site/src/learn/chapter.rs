@@ -41,9 +41,9 @@ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<
         Prediction::parse(&marker::fill(block, runs, lang)?)?.html(key, lang)
     })?;
     let text = marker::fill(&text, runs, lang)?;
-    let text = FIGURES
-        .iter()
-        .try_fold(text, |text, (name, html)| replace(&text, name, |element| html(element, &next_figure_id(), runs, lang)))?;
+    let text = FIGURES.iter().try_fold(text, |text, (name, html)| {
+        replace(&text, name, |element| html(element, &next_figure_id(), runs, lang))
+    })?;
     // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
         let spec = ExerciseSpec::parse(block)?;

@@ -24,7 +24,7 @@ const ATTRIBUTES: [&str; 14] = [
 /// Maximum number of values in a series. Each value costs one run.
 const VALUES_MAX: usize = 12;
 /// Number of line segments used to draw a formula.
-/*>>SEGMENTS*/ const PIECES: u32 = 100;
+const SEGMENTS: u32 = 100;
 
 /// Renders the figure as HTML.
 ///
@@ -59,7 +59,7 @@ fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     let names: Vec<_> = split_list(element.get("names")).collect();
     ensure!(names.len() == series.len() || names.is_empty() && series.len() == 1, "a name for each line and formula");
     series.iter_mut().zip(names).for_each(|(series, name)| series.name = name);
-    let axis = |label, format| Axis { label: element.get(label), is_share: element.get(format) == "%" };
+    let axis = |label, format| Axis { label: element.get(label), is_percentage: element.get(format) == "%" };
     Ok(Chart { series, x: axis("x-label", "x-format"), y: axis("y-label", "y-format") })
 }
 
@@ -92,8 +92,8 @@ fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> 
     let parsed = exmex::parse::<f64>(formula).map_err(formula_error)?;
     ensure!(parsed.var_names().iter().all(|name| name == "x"), "{formula:?} has another variable than x");
     let mut points = Vec::new();
-    for segment in 0..=PIECES {
-        let x = from + (to - from) * f64::from(segment) / f64::from(PIECES);
+    for segment in 0..=SEGMENTS {
+        let x = from + (to - from) * f64::from(segment) / f64::from(SEGMENTS);
         points.push((x, parsed.eval_relaxed(&[x]).map_err(formula_error)?));
     }
     points.retain(|(_, y)| y.is_finite());

@@ -1,8 +1,8 @@
 //! Exercises in chapters. The task and goals from the exercise's file are shown until the reader starts the interactive figure.
 
 use super::element::escaped;
-use super::lessons_folder;
 use super::labels::UiText;
+use super::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;
@@ -38,7 +38,7 @@ pub fn check(key: &str) -> Result<()> {
     let exercise = assignment.exercise();
     let mut texts = [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.goals().map(|goal| &goal.say));
     ensure!(
-        texts.all(|text| text.say("en") != text.say("zh")) && !file.hints.is_empty(),
+        texts.all(|text| text.translate("en") != text.translate("zh")) && !file.hints.is_empty(),
         "expected a title, a task, a hint and goals in both languages"
     );
     let solution = crate::static_folder().join(format!("../tests/solutions/{key}.yaml"));
@@ -69,8 +69,8 @@ impl ExerciseSpec {
         let tag = lang.tag();
         let assignment = assignment(key)?;
         let goals: String =
-            assignment.file().goals().map(|goal| format!("<li>{}</li>", escaped(goal.said(tag)))).collect();
-        let task = format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.say(tag)));
+            assignment.file().goals().map(|goal| format!("<li>{}</li>", escaped(goal.description(tag)))).collect();
+        let task = format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.translate(tag)));
         Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
     }
 }

@@ -6,9 +6,9 @@
 
 use super::element::{Element, escaped};
 use super::funnel;
+use super::labels::{UiText, value_name};
 use super::marker::{format_value, parse_overrides};
 use super::runs::{RunCache, RunSpec, parse_time};
-use super::labels::{UiText, value_name};
 use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
@@ -213,14 +213,14 @@ pub const PLAYGROUND: &str = "[[root]]play/";
 
 /// Returns the playground URL of `session` at time `at`.
 pub fn address(session: &Session, at: Time) -> String {
-    format!("{PLAYGROUND}#{}", link::RunLink::of_branch(session, at, Some(session.fingerprint().value())).encode())
+    format!("{PLAYGROUND}#{}", link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode())
 }
 
 /// Returns a playground URL that starts at `from` and plays to `at` at a watchable speed.
 fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<String> {
     ensure!(from < at, "a figure plays from a moment before that of its still");
     session.seek(from);
-    let mut run_link = link::RunLink::of(session);
+    let mut run_link = link::RunLink::from_session(session);
     run_link.link.view =
         run_until_params(&format!("time >= {at}"), Speed::for_playback_time(at.since(from), PLAYBACK_US));
     Ok(format!("{PLAYGROUND}#{}", run_link.encode()))

@@ -24,7 +24,8 @@ pub fn typeset_book(mut book: Book) -> Result<Book> {
 pub fn typeset(markdown: &str) -> Result<String> {
     let converter = LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
     replace(markdown, |latex, display| {
-        let converted = converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
+        let converted =
+            converter.convert_with_local_state(latex, display).map_err(|error| anyhow!("${latex}$: {error}"))?;
         let mathml = escape_mathml(&converted.mathml);
         Ok(match display {
             // A word joiner keeps punctuation on the formula's line.

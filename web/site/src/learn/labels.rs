@@ -63,9 +63,9 @@ pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
         "policies.queue" => {
             to_owned(Queue::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Queue>(lang, entry)))
         }
-        "policies.balance" => {
-            to_owned(Balance::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Balance>(lang, entry)))
-        }
+        "policies.balance" => to_owned(
+            Balance::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Balance>(lang, entry)),
+        ),
         "policies.place" => {
             to_owned(Place::TABLE.iter().find(|entry| entry.key == key).map(|entry| policy_name::<Place>(lang, entry)))
         }

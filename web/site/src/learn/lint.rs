@@ -49,11 +49,15 @@ pub fn problems(key: &str) -> Result<Vec<String>> {
     let mut shared = Vec::new();
     for (lang, folder) in LANGUAGES {
         let text = markdown(folder, key)?;
-        let parts = Parts::of(&text).with_context(|| format!("{folder}/{key}.md"))?;
-        messages.extend(parts.problems(key, &text, lang).into_iter().map(|message| format!("{folder}/{key}.md: {message}")));
+        let parts = Parts::parse(&text).with_context(|| format!("{folder}/{key}.md"))?;
+        messages.extend(
+            parts.problems(key, &text, lang).into_iter().map(|message| format!("{folder}/{key}.md: {message}")),
+        );
         shared.push(parts.shared);
     }
-    for (parts, other_parts, (_, folder)) in [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])] {
+    for (parts, other_parts, (_, folder)) in
+        [(&shared[0], &shared[1], LANGUAGES[0]), (&shared[1], &shared[0], LANGUAGES[1])]
+    {
         let unmatched = parts.iter().filter(|part| !other_parts.contains(part));
         messages.extend(unmatched.map(|part| format!("{folder}/{key}.md: the other language lacks {part}")));
     }
@@ -76,25 +80,41 @@ struct Parts {
 }
 
 impl Parts {
-    /*>>parse*/ fn of(text: &str) -> Result<Self> {
+    fn parse(text: &str) -> Result<Self> {
         let text = formula::replace(text, |_, _| Ok("<math>".to_owned()))?;
-        let measured =
-            marker::find_all(&text).into_iter().filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
+        let measured = marker::find_all(&text)
+            .into_iter()
+            .filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
         let mut shared: Vec<_> = measured.map(|marker| format!("{{{{{marker}}}}}")).collect();
         let mut figures = 0;
         let mut controls = 0;
         let mut questions = Vec::new();
         let mut figure_text = String::new();
         let mut text = replace_blocks(&marker::strip(&text), "question", |block| {
-            let Question { id, scenario, set, at: paragraph, views, ask: prompt, choices, least: minimised, most: maximised, because: explanation } = Question::parse(block)?;
+            let Question {
+                id,
+                scenario,
+                set,
+                at: paragraph,
+                views,
+                ask: prompt,
+                choices,
+                minimised,
+                maximised,
+                because: explanation,
+            } = Question::parse(block)?;
             let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
-            shared.push(format!("the question {:?} {criteria:?}", [&id, &scenario, &set, &paragraph, &views, &minimised, &maximised]));
+            shared.push(format!(
+                "the question {:?} {criteria:?}",
+                [&id, &scenario, &set, &paragraph, &views, &minimised, &maximised]
+            ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
             Ok(PICTURE.to_owned())
         })?;
         text = replace_blocks(&text, prediction::BLOCK, |block| {
-            let Prediction { id, history, before, values, ask: prompt, choices, because: explanation, .. } = Prediction::parse(block)?;
+            let Prediction { id, history, before, values, ask: prompt, choices, because: explanation, .. } =
+                Prediction::parse(block)?;
             let criteria: Vec<_> = choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
             shared.push(format!("the prediction {id} {history} {before:?} {values} {criteria:?}"));
             questions.push((id, choices.len()));
@@ -105,7 +125,8 @@ impl Parts {
         text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
         for (name, _) in FIGURES {
             text = replace(&text, name, |element| {
-                let untranslated: Vec<_> = element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
+                let untranslated: Vec<_> =
+                    element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
                 shared.push(format!("<{name} {untranslated:?}>"));
                 figures += 1;
                 let has_attributes = |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
@@ -127,7 +148,8 @@ impl Parts {
             Lang::Zh => (prose.chars().filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c)).count(), 1_000..=3_400),
         };
         let opening = text.split("\n\n").nth(2).and_then(|block| block.split_once("-figure "));
-        let opens_with_animation = opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));
+        let opens_with_animation =
+            opening.is_some_and(|(name, rest)| name != "<switchyard" || rest.contains("from=\""));
         let ids: BTreeSet<_> = self.questions.iter().map(|(id, _)| id.as_str()).collect();
         let rules = [
             (text.starts_with("# "), "a title"),
@@ -150,7 +172,9 @@ impl Parts {
         let body = self.outline.split(&format!("\n## {}\n", headings(lang)[0])).next().unwrap_or_default();
         violations
             .chain(unmarked)
-            .chain(third_paragraphs(body).map(|paragraph| format!("a third paragraph without a figure: {paragraph:.60}")))
+            .chain(
+                third_paragraphs(body).map(|paragraph| format!("a third paragraph without a figure: {paragraph:.60}")),
+            )
             .collect()
     }
 }
@@ -221,7 +245,7 @@ mod tests {
     #[test]
     fn problems_lists_the_missing_parts_of_a_lesson() {
         let text = "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
-        let messages = Parts::of(text).unwrap().problems("t", text, Lang::En).join("\n");
+        let messages = Parts::parse(text).unwrap().problems("t", text, Lang::En).join("\n");
         for expected in ["a figure that moves", "4 to 7 figures", "a question", "3 needs a marker", "figure: Three."] {
             assert!(messages.contains(expected), "{expected}: {messages}");
         }

@@ -70,7 +70,7 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
         return Ok(String::new());
     }
     let (expression, format) = marker.rsplit_once(' ').context("expected RUN: FIGURE FORMAT")?;
-    format_value(value(expression.trim_start_matches("= "), runs)?, format, lang)
+    format_value(evaluate(expression.trim_start_matches("= "), runs)?, format, lang)
 }
 
 fn colour(marker: &str) -> Result<String> {
@@ -88,10 +88,11 @@ fn colour(marker: &str) -> Result<String> {
 fn check(claim: &str, runs: &RunCache) -> Result<()> {
     let operators = [" <= ", " >= ", " < ", " > ", " ~ ", " = "];
     let claim = claim.trim_start_matches("= ");
-    let operator = operators.into_iter().find(|operator| claim.contains(operator)).context("a comparison has < <= = ~ >= or >")?;
+    let operator =
+        operators.into_iter().find(|operator| claim.contains(operator)).context("a comparison has < <= = ~ >= or >")?;
     let (left, right) = claim.split_once(operator).context("it was found just now")?;
-    let left = value(left, runs)?;
-    let right = value(right.trim_start_matches("= "), runs)?;
+    let left = evaluate(left, runs)?;
+    let right = evaluate(right.trim_start_matches("= "), runs)?;
     let is_within = |tolerance: f64| (left - right).abs() <= tolerance * right.abs();
     let holds = match operator.trim() {
         "<" => left < right,
@@ -107,12 +108,12 @@ fn check(claim: &str, runs: &RunCache) -> Result<()> {
 }
 
 /// Evaluates an expression. Terms are either in brackets, or bare and joined by ` / ` and ` * `.
-/*>>evaluate*/ fn value(text: &str, runs: &RunCache) -> Result<f64> {
+fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
     let text = text.trim();
-    let is_bare =
-        text.starts_with(char::is_alphabetic) && text.split('[').next().is_some_and(|prefix| prefix.contains([':', '=']));
+    let is_bare = text.starts_with(char::is_alphabetic)
+        && text.split('[').next().is_some_and(|prefix| prefix.contains([':', '=']));
     let result = match text.rsplit_once(" / ").filter(|_| is_bare) {
-        Some((numerator, denominator)) => value(numerator, runs)? / value(denominator, runs)?,
+        Some((numerator, denominator)) => evaluate(numerator, runs)? / evaluate(denominator, runs)?,
         None if is_bare => term_value(text, runs)?,
         None => exmex::eval_str(&with_values(text, runs)?).map_err(|error| anyhow!("{text:?}: {error}"))?,
     };
@@ -133,9 +134,9 @@ fn with_values(text: &str, runs: &RunCache) -> Result<String> {
             }
             ('[', _) => depth += 1,
             (']', 1) => {
-    depth = 0;
-    out = format!("{out}({})", term_value(&text[start..index], runs)?);
-}
+                depth = 0;
+                out = format!("{out}({})", term_value(&text[start..index], runs)?);
+            }
             (']', 2..) => depth -= 1,
             (_, 0) => out.push(c),
             _ => {}
@@ -148,7 +149,7 @@ fn with_values(text: &str, runs: &RunCache) -> Result<String> {
 /// Evaluates a term: a metric or setting of a run, optionally multiplied by a factor after `*`.
 fn term_value(text: &str, runs: &RunCache) -> Result<f64> {
     if let Some((term, factor)) = text.split_once(" * ") {
-        return Ok(term_value(term, runs)? * value(factor, runs)?);
+        return Ok(term_value(term, runs)? * evaluate(factor, runs)?);
     }
     let setting = text.trim().strip_prefix("setting ");
     let text = setting.unwrap_or(text);
@@ -203,7 +204,9 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     Ok(match format {
         "s" if lang == Lang::Zh => {
             let units = [(" s", " 秒"), (" min", " 分"), (" ms", " 毫秒"), (" µs", " 微秒"), (" h", " 小时")];
-            non_breaking(units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)))
+            non_breaking(
+                units.iter().fold(format_duration(value), |text, (english, chinese)| text.replace(english, chinese)),
+            )
         }
         "s" => non_breaking(format_duration(value)),
         "n" => format_decimal(value, 0),

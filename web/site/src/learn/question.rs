@@ -6,9 +6,9 @@
 
 use super::element::escaped;
 use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
+use super::labels::UiText;
 use super::marker::{format_value, parse_overrides};
 use super::runs::{RunCache, RunSpec, parse_predicate, parse_time};
-use super::labels::UiText;
 use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -52,10 +52,12 @@ pub struct Question {
     pub choices: Vec<Choice>,
     /// The metric that the correct choice minimises, as a name followed by a format.
     #[serde(default)]
-    /*>>minimised*/ pub least: String,
+    #[serde(rename = "least")]
+    pub minimised: String,
     /// The metric that the correct choice maximises, as a name followed by a format.
     #[serde(default)]
-    /*>>maximised*/ pub most: String,
+    #[serde(rename = "most")]
+    pub maximised: String,
     /// The explanation shown with the answer.
     pub because: String,
 }
@@ -92,9 +94,9 @@ const SEEDS: u64 = 5;
 /// Relative margin by which the correct choice must beat the runner-up for every seed.
 const MARGIN: f64 = 0.1;
 /// Maximum number of events listed from the causal chain.
-/*>>CAUSES_MAX*/ const LINKS_MAX: usize = 5;
+const CAUSES_MAX: usize = 5;
 /// Maximum number of turning points listed in addition to the causes.
-/*>>TURNING_POINTS_MAX*/ const MARKS_MAX: usize = 5;
+const TURNING_POINTS_MAX: usize = 5;
 
 impl Question {
     /// Parses a `question` block.
@@ -110,7 +112,7 @@ impl Question {
     /// # Errors
     /// Returns an error if no choice wins, a choice is already true when the question is asked, or another seed gives a different or too close result.
     pub fn solve(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
-        let objective = match (self.least.as_str(), self.most.as_str()) {
+        let objective = match (self.minimised.as_str(), self.maximised.as_str()) {
             ("", "") => None,
             (metric, "") => Some((metric, 1.0)),
             ("", metric) => Some((metric, -1.0)),
@@ -166,10 +168,10 @@ impl Question {
         // Omit earlier events, since the question itself describes them.
         let asked_at = parse_time(&self.at)?;
         let events = chain.links.iter().filter_map(|link| session.trace().get(link.seq));
-        let causes = events.filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind)).take(LINKS_MAX);
+        let causes = events.filter(|event| event.at >= asked_at && !is_bookkeeping(&event.kind)).take(CAUSES_MAX);
         // The causal chain follows a single path and may miss the event that the question is about.
         let since = session.trace().iter().filter(|event| event.at >= asked_at && event.seq <= hit.event);
-        let turning_points = since.rev().filter(|event| is_turning_point(event)).take(MARKS_MAX);
+        let turning_points = since.rev().filter(|event| is_turning_point(event)).take(TURNING_POINTS_MAX);
         let listed_events: BTreeMap<_, _> = causes.chain(turning_points).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
             let sentence = escaped(&wording::sentence(&frame, lang, event));
@@ -211,7 +213,7 @@ impl Question {
 
     /// Returns a playground URL that starts at the question's time and plays until the answer.
     fn playback_address(&self, session: &Session, solution: &Solution) -> String {
-        let mut run_link = RunLink::of(session);
+        let mut run_link = RunLink::from_session(session);
         if let Some(at) = solution.at {
             let claim = &self.choices[solution.correct_index].when;
             let stop_condition = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
@@ -265,8 +267,8 @@ impl Question {
 /// Returns whether `event` is a fault, a configuration change, a won election or an eviction.
 fn is_turning_point(event: &Event) -> bool {
     mark_of(&event.kind).is_some()
-        || EventCategory::LeaderChange.is(event)
-        || matches!(event.kind, EventKind::ContainerStopping { reason, .. } if reason.comes_back())
+        || EventCategory::LeaderChange.matches(event)
+        || matches!(event.kind, EventKind::ContainerStopping { reason, .. } if reason.is_rescheduled())
 }
 
 /// Returns whether the event is a routine step of every task or message that involves no decision.

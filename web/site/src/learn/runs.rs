@@ -37,7 +37,7 @@ impl RunCache {
     }
 
     /// Returns whether the scenario `name` is a file in this cache's folder.
-    /*>>is_local*/ pub fn is_own(&self, name: &str) -> bool {
+    pub fn is_local(&self, name: &str) -> bool {
         self.folder.join(format!("{name}.yaml")).is_file()
     }
 
@@ -45,7 +45,7 @@ impl RunCache {
     ///
     /// # Errors
     /// Returns an error if the folder cannot be read.
-    /*>>local_names*/ pub fn own_names(&self) -> Result<Vec<String>> {
+    pub fn local_names(&self) -> Result<Vec<String>> {
         // A book that uses only built-in scenarios has no folder.
         if !self.folder.is_dir() {
             return Ok(Vec::new());
@@ -81,7 +81,7 @@ impl RunCache {
         let name = &run.scenario;
         let overrides: Vec<_> = run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let parse = |text: &str| RunConfig::parse_with(text, &overrides).with_context(|| name.clone());
-        if self.is_own(name) {
+        if self.is_local(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
         match builtin::SCENARIOS.iter().find(|(key, _)| key == name) {
@@ -109,7 +109,7 @@ impl RunCache {
     /// Returns an error if the scenario cannot be run or has no such metric.
     pub fn metric(&self, run: &RunSpec, name: &str) -> Result<f64> {
         let value = self.with_world(run, |world| {
-            let named = expect::figure(&world.view(), name);
+            let named = expect::metric_value(&world.view(), name);
             named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
         })?;
         value.filter(|value| value.is_finite()).ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))

@@ -11,7 +11,7 @@ use switchyard::link::RunLink;
 use switchyard::scenario::{RunConfig, from_text, to_inline_yaml};
 
 /// Length in bytes up to which a value fits on one line. Among such values, the one from the shortest scenario is preferred.
-/*>>LINE_LENGTH*/ const LINE: usize = 60;
+const LINE_LENGTH: usize = 60;
 
 /// A field's value in a scenario.
 #[derive(Clone, Debug)]
@@ -33,7 +33,7 @@ pub struct Example {
 pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
-    for name in runs.own_names()? {
+    for name in runs.local_names()? {
         let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
         let config = RunConfig::parse(&text).with_context(|| name.clone())?;
         scenarios.push((name, RunLink::to(config).encode(), text));
@@ -44,7 +44,7 @@ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
         visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
             let yaml = to_inline_yaml(value);
             let is_trivial = schema["default"] == *value || ["{}", "[]", "null"].contains(&yaml.as_str());
-            let rank = (is_trivial, yaml.len().max(LINE), text.len());
+            let rank = (is_trivial, yaml.len().max(LINE_LENGTH), text.len());
             if best.get(key).is_none_or(|existing| rank < existing.rank) {
                 let scenario = scenario.clone();
                 let fragment = fragment.clone();

@@ -148,7 +148,8 @@ impl Writer {
     /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each parent key and field name to the URL of the field's entry, followed by the keys under which its nested fields are found.
     fn index(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
-        for (section, field) in SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |field| (section, field)))
+        for (section, field) in
+            SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |field| (section, field)))
         {
             let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
             let mut edge = vec![section.address(&field.key), field.key.clone()];

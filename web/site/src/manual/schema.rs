@@ -90,7 +90,8 @@ pub fn family(key: &str) -> Option<&str> {
 
 /// Returns whether a policy of this family can be a script.
 pub fn takes_scripts(family: &str) -> bool {
-    alternatives(definition(&format!("{family}_policy"))).any(|alternative| alternative["properties"].get("script").is_some())
+    alternatives(definition(&format!("{family}_policy")))
+        .any(|alternative| alternative["properties"].get("script").is_some())
 }
 
 /// Returns the description in `schema`, or an empty string.
@@ -135,11 +136,12 @@ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut
     }
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         let key = format!("{key}.{name}");
-        let presence = match schema["required"].as_array().and_then(|required| required.iter().position(|entry| entry == name)) {
-            Some(0) if !variant.is_empty() => Presence::Alternative,
-            Some(_) => Presence::Required,
-            None => Presence::Optional,
-        };
+        let presence =
+            match schema["required"].as_array().and_then(|required| required.iter().position(|entry| entry == name)) {
+                Some(0) if !variant.is_empty() => Presence::Alternative,
+                Some(_) => Presence::Required,
+                None => Presence::Optional,
+            };
         if found.iter().all(|field| field.key != key) {
             let description = if presence == Presence::Alternative { variant } else { description(inner) };
             found.push(Field { key: key.clone(), schema: inner, description, presence });

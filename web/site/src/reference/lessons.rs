@@ -28,7 +28,7 @@ pub struct Lesson {
     /// Whether a built-in scenario of the lesson has replicated control nodes.
     replicated: bool,
     /// The scenario overrides that the lesson uses, as path and value.
-    /*>>overrides*/ values: Vec<(String, String)>,
+    overrides: Vec<(String, String)>,
 }
 
 impl Lesson {
@@ -70,7 +70,7 @@ impl Lessons {
         let is_consensus = policy.path == Consensus::PATH;
         let demo = policy.demo_scenario().filter(|_| !is_consensus);
         self.0.iter().filter(move |lesson| {
-            lesson.values.iter().any(|(path, value)| path == policy.path && names_policy(value))
+            lesson.overrides.iter().any(|(path, value)| path == policy.path && names_policy(value))
                 || demo.is_some_and(|demo| lesson.run_count(demo) > 0)
                 || is_consensus && !policy.is_default && lesson.replicated
         })
@@ -102,7 +102,7 @@ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     for name in scenarios.iter().collect::<BTreeSet<_>>() {
         configs.insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
     }
-    let replicated = configs.iter().any(|(name, config)| config.scenario.control.is_some() && !runs.is_own(name));
-    let pictures = scenarios.iter().map(|name| PictureKind::of(&configs[name].scenario)).collect();
-    Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values: overrides })
+    let replicated = configs.iter().any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));
+    let pictures = scenarios.iter().map(|name| PictureKind::from_scenario(&configs[name].scenario)).collect();
+    Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, overrides })
 }

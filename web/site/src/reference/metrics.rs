@@ -132,10 +132,10 @@ const STATS: &[Translation] = &[
 ];
 
 /// The last one or two segments of a metric's key, its English and Chinese names, and whether its unit is seconds.
-/*>>MetricName*/ type Name = (&'static str, &'static str, &'static str, bool);
+type MetricName = (&'static str, &'static str, &'static str, bool);
 
 /// Splits a metric's key into its entry in `NAMES`, its statistic and its owner, such as a task class or worker.
-fn parse_metric(metric: &str) -> Option<(&'static Name, Option<&'static Translation>, &str)> {
+fn parse_metric(metric: &str) -> Option<(&'static MetricName, Option<&'static Translation>, &str)> {
     let lookup = |name: &str| NAMES.iter().find(|entry| entry.0 == name);
     if let Some(entry) = lookup(metric) {
         return Some((entry, None, ""));
@@ -196,13 +196,13 @@ mod tests {
     use super::*;
     use switchyard::builtin;
     use switchyard::predicate::Predicate;
-    use switchyard::scenario::FIGURES;
+    use switchyard::scenario::RUN_METRICS;
 
     #[test]
     fn every_claimed_metric_has_a_name_or_is_a_predicate() {
         let claimed = builtin::SCENARIOS.iter().filter_map(|(key, _)| builtin::scenario(key));
         let claimed: Vec<_> = claimed.flat_map(|scenario| scenario.expect.into_keys()).collect();
-        for metric in FIGURES.iter().copied().chain(claimed.iter().map(String::as_str)) {
+        for metric in RUN_METRICS.iter().copied().chain(claimed.iter().map(String::as_str)) {
             let named = metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();
             assert!(named || Predicate::parse(metric).is_ok(), "{metric} has no name");
         }

@@ -1,8 +1,8 @@
 //! Generates the Markdown of a policy's reference page and the table of a policy family. Figures are expanded later by the book.
 
+use super::busy_time::busy_time;
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
-use super::busy_time::busy_time;
 use super::policy::Policy;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::escaped;

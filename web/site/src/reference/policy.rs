@@ -7,7 +7,7 @@ use std::thread;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin::SCENARIOS;
-use switchyard::builtin::shown::{Slot, beside, shown};
+use switchyard::builtin::shown::{Slot, best_example, neighbours};
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
 use switchyard::guard::Guard;
@@ -108,7 +108,7 @@ fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
         source: entry.source,
         params: entry.params,
         value: Chosen::<F>::new(entry.key).and_then(|policy| serde_json::to_value(policy).ok()).unwrap_or_default(),
-        neighbours: beside::<F>(index).map(|entry| entry.key).collect(),
+        neighbours: neighbours::<F>(index).map(|entry| entry.key).collect(),
         is_default: index == 0,
     };
     F::TABLE.iter().enumerate().map(policy).collect()
@@ -126,7 +126,7 @@ static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static 
 fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
     let scenario = |index: usize| {
         let names = SCENARIOS.iter().map(|(name, _)| *name);
-        Some((F::TABLE[index].key, shown::<F>(index, names)?))
+        Some((F::TABLE[index].key, best_example::<F>(index, names)?))
     };
     // A thread for each policy keeps all cores busy.
     thread::scope(|scope| {

@@ -16,8 +16,9 @@ use switchyard_picture::text::{Lang, Text, phrase};
 pub fn sections(key: &str, lang: Lang) -> Result<String> {
     let Some(profile) = profile(key) else { return Ok(String::new()) };
     let translate = |english| escaped(phrase(lang, english));
-    let row =
-        |(question, answer)| format!("<tr><th scope=\"row\">{}</th><td>{}</td></tr>", translate(question), translate(answer));
+    let row = |(question, answer)| {
+        format!("<tr><th scope=\"row\">{}</th><td>{}</td></tr>", translate(question), translate(answer))
+    };
     let rows: String = ROSETTA.into_iter().zip(profile.rosetta).map(row).collect();
     let item = |rule: &BrokenRule| {
         let link = link::encode(&Scenario::parse(rule.example)?, &[], Time::ZERO, None);
@@ -26,5 +27,7 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
     let terms_heading = lang.pick("Words and costs", "术语与代价");
     let mistakes_heading = lang.translate(Text::BreakRule);
-    Ok(format!("## {terms_heading}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes_heading}\n\n{items}"))
+    Ok(format!(
+        "## {terms_heading}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes_heading}\n\n{items}"
+    ))
 }

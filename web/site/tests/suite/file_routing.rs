@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::lab::LabInput;
 use switchyard::{cluster, import};
-use switchyard_places::Place;
+use switchyard_places::SiteSection;
 use switchyard_site::static_folder;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
@@ -24,10 +24,10 @@ fn file_is_routed_to_the_only_page_that_can_read_it() {
         }
         let on_playground = cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
         let expected = match (on_playground, LabInput::open(&text).is_ok()) {
-            (true, false) => Some(Place::Playground),
-            (false, true) => Some(Place::Laboratory),
+            (true, false) => Some(SiteSection::Playground),
+            (false, true) => Some(SiteSection::Laboratory),
             _ => None,
         };
-        assert_eq!(Place::for_file(&name, text.as_bytes()), expected, "{}", file.display());
+        assert_eq!(SiteSection::for_file(&name, text.as_bytes()), expected, "{}", file.display());
     }
 }

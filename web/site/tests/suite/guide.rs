@@ -104,7 +104,8 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
     ]
     .map(source)
     .concat();
-    let events = quoted(&sources, "(\"event\", \"").union(&quoted(&sources, "event: \"")).copied().collect::<BTreeSet<_>>();
+    let events =
+        quoted(&sources, "(\"event\", \"").union(&quoted(&sources, "event: \"")).copied().collect::<BTreeSet<_>>();
     assert_eq!(events, BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"]));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
@@ -223,7 +224,7 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
 #[test]
 fn guide_scenario_meets_its_claims_and_every_chapter_expands() {
     let runs = guide::BOOK.runs();
-    let local_names = runs.own_names().unwrap();
+    let local_names = runs.local_names().unwrap();
     assert_eq!(local_names, ["two-cooks"]);
     for claim in runs.claims("two-cooks").unwrap() {
         assert!(claim.is_met(), "{claim}");

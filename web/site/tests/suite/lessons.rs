@@ -65,7 +65,7 @@ fn every_code_exercise_is_linked_from_its_lesson() {
 #[test]
 fn lesson_scenarios_meet_their_claims() {
     let runs = runs();
-    for scenario in runs.own_names().unwrap() {
+    for scenario in runs.local_names().unwrap() {
         for claim in runs.claims(&scenario).unwrap() {
             assert!(claim.is_met(), "{scenario}: {claim}");
         }

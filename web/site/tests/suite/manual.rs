@@ -34,9 +34,9 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                         let has_name = policy.key == name || policy.params.iter().any(|param| param.key == name);
                         policy.family == family && has_name && text.contains(&policy.file())
                     }),
-                    None => {
-                        anchors.iter().any(|anchor| anchor.starts_with(&format!("{key}.")) && anchor.ends_with(&format!(".{name}")))
-                    }
+                    None => anchors
+                        .iter()
+                        .any(|anchor| anchor.starts_with(&format!("{key}.")) && anchor.ends_with(&format!(".{name}"))),
                 };
                 assert!(has_entry, "{folder}: {name} of {key}");
             }
@@ -50,7 +50,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
 #[test]
 fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
     let runs = BOOK.runs();
-    let names = runs.own_names().unwrap();
+    let names = runs.local_names().unwrap();
     assert!(!names.is_empty());
     for name in names {
         assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");

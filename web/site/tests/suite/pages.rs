@@ -25,7 +25,7 @@ static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
 /// Returns the HTML of every page, by path.
 fn pages() -> BTreeMap<PathBuf, String> {
     let folders =
-        BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.place.folder()).join(folder)));
+        BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.section.folder()).join(folder)));
     let files = folders.flat_map(|folder| fs::read_dir(folder).expect("a folder for each language"));
     let files = files.map(|entry| entry.expect("a listed file").path());
     let pages = files.filter(|file| file.extension().is_some_and(|extension| extension == "html"));
@@ -53,12 +53,12 @@ fn attribute<'a>(attributes: &'a str, name: &str) -> Option<&'a str> {
 fn each_language_has_pages_of_the_same_names() {
     for book in &BOOKS {
         let [english, chinese] = LANGUAGES.map(|(_, folder)| {
-            let folder = SITE.join(book.place.folder()).join(folder);
+            let folder = SITE.join(book.section.folder()).join(folder);
             let pages = pages().into_keys().filter(|file| file.parent() == Some(&folder));
             pages.map(|file| file.file_name().unwrap().to_owned()).collect::<BTreeSet<_>>()
         });
         assert_eq!(english, chinese);
-        assert_eq!(english.contains(OsStr::new("print.html")), book.is_printable, "{}", book.place.folder());
+        assert_eq!(english.contains(OsStr::new("print.html")), book.is_printable, "{}", book.section.folder());
     }
     let lessons = pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
     assert_eq!(lessons, 31, "the start, 29 lessons, and all on one page");
@@ -75,7 +75,7 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
 }
 
 /// Link targets that are not built with the books: the landing page, playground, laboratory, figure element and gallery.
-/*>>NON_BOOK_PATHS*/ const OTHERS: [&str; 10] = [
+const NON_BOOK_PATHS: [&str; 10] = [
     "",
     "zh/",
     "play/",
@@ -90,7 +90,7 @@ fn every_released_anchor_of_a_lesson_leads_to_a_section() {
 
 /// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
 fn is_named(fragment: &str) -> bool {
-    let is_method = |key| switchyard::jobs::Method::of_key(key).is_some();
+    let is_method = |key| switchyard::jobs::Method::from_key(key).is_some();
     ["jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)
         || SCENARIOS.iter().any(|(key, _)| *key == fragment)
@@ -111,7 +111,7 @@ fn every_link_inside_the_site_leads_somewhere() {
             let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
             let path = path.split('?').next().unwrap_or(path);
             let root = root_of(file);
-            if OTHERS.iter().any(|other| path == format!("{root}{other}")) {
+            if NON_BOOK_PATHS.iter().any(|other| path == format!("{root}{other}")) {
                 // Links into the playground or the laboratory must have a fragment that opens.
                 let opens = if path.ends_with("lab/") {
                     LabInput::open(fragment).is_ok()
@@ -140,13 +140,21 @@ fn no_page_has_inline_scripts_or_handlers() {
             file.display()
         );
         for (name, attributes, is_closing) in tags(&page) {
-            assert!(name != "script" || is_closing || attribute(attributes, "src").is_some(), "{}: {attributes}", file.display());
+            assert!(
+                name != "script" || is_closing || attribute(attributes, "src").is_some(),
+                "{}: {attributes}",
+                file.display()
+            );
             assert!(
                 !attributes.split_whitespace().any(|part| part.starts_with("on") && part.contains("=\"")),
                 "{}: {attributes}",
                 file.display()
             );
-            assert!(attribute(attributes, "src").is_none_or(|target| !target.contains("//")), "{}: {attributes}", file.display());
+            assert!(
+                attribute(attributes, "src").is_none_or(|target| !target.contains("//")),
+                "{}: {attributes}",
+                file.display()
+            );
         }
     }
 }

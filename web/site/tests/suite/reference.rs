@@ -27,12 +27,12 @@ use switchyard_site::reference::{BOOK, page, policies};
 
 /// Returns the expanded Markdown of every page, by file stem. The pages are built once for all tests.
 fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
-    static ENGLISH: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| made(Lang::En));
-    static CHINESE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| made(Lang::Zh));
+    static ENGLISH: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| build_pages(Lang::En));
+    static CHINESE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| build_pages(Lang::Zh));
     if lang == Lang::Zh { &CHINESE } else { &ENGLISH }
 }
 
-/*>>build_pages*/ fn made(lang: Lang) -> BTreeMap<String, String> {
+fn build_pages(lang: Lang) -> BTreeMap<String, String> {
     let runs = BOOK.runs();
     let mut book = (BOOK.chapters)(lang, &runs).expect("the book is written");
     let mut pages = BTreeMap::new();
@@ -44,7 +44,7 @@ fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
     pages
 }
 
-/*>>demo_scenario*/ fn shown(policy: &Policy) -> (&'static str, Scenario) {
+fn demo_scenario(policy: &Policy) -> (&'static str, Scenario) {
     let key = policy.demo_scenario().unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
     (key, builtin::scenario(key).expect("it is built in"))
 }
@@ -78,7 +78,10 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
         for policy in policies(lang) {
             let page_name = format!("{folder}/{}", policy.stem());
             let page = pages.get(&policy.stem()).unwrap_or_else(|| panic!("{page_name}: no page"));
-            assert!(page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)), "{page_name}: name and summary");
+            assert!(
+                page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)),
+                "{page_name}: name and summary"
+            );
             let escaped = |text: &str| switchyard_site::learn::element::escaped(text);
             assert!(page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)), "{page_name}: key");
             assert!(policy.source.is_empty() || page.contains(&escaped(policy.source)), "{page_name}: source");
@@ -94,15 +97,19 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{page_name}: help of {}", param.key);
             }
             let family = &pages[policy.family];
-            assert!(family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)), "{page_name}: overview");
-            figures(&page_name, page);
+            assert!(
+                family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)),
+                "{page_name}: overview"
+            );
+            assert_figure_is_complete(&page_name, page);
         }
     }
 }
 
 /// Asserts that the page has an interactive figure with non-empty static images, a transcript and a playground link.
-/*>>assert_figure_is_complete*/ fn figures(page_name: &str, page: &str) {
-    let (_, element) = page.split_once("<switchyard-figure scenario=\"").unwrap_or_else(|| panic!("{page_name}: no figure"));
+fn assert_figure_is_complete(page_name: &str, page: &str) {
+    let (_, element) =
+        page.split_once("<switchyard-figure scenario=\"").unwrap_or_else(|| panic!("{page_name}: no figure"));
     let (link, _) = element.split_once('"').expect("a value has an end");
     let link = switchyard::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
     assert!(link.open().is_ok_and(|(_, divergence)| divergence.is_none()), "{page_name}: the figure is another run");
@@ -115,7 +122,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
         assert!(svg.contains("<desc"), "{page_name}: a still in words");
         let shapes = ["<rect", "<path", "<circle"].map(|tag| svg.matches(tag).count()).iter().sum::<usize>();
         assert!(shapes > 3, "{page_name}: a still with {shapes} marks is empty");
-        balanced(page_name, svg);
+        assert_tags_are_balanced(page_name, svg);
     }
     let (_, transcript) = still.split_once("<details class=\"transcript\">").expect("a transcript");
     assert!(transcript.matches("<li>").count() > 0, "{page_name}: nothing has happened");
@@ -123,7 +130,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
 }
 
 /// Asserts that every tag opened in `svg` is closed.
-/*>>assert_tags_are_balanced*/ fn balanced(page_name: &str, svg: &str) {
+fn assert_tags_are_balanced(page_name: &str, svg: &str) {
     let mut open = Vec::new();
     for tag in svg.split('<').skip(1).filter_map(|part| part.split('>').next()) {
         match tag.strip_prefix('/') {
@@ -138,7 +145,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
 #[test]
 fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
     for policy in policies(Lang::En) {
-        let (key, scenario) = shown(&policy);
+        let (key, scenario) = demo_scenario(&policy);
         let claims = outcome(&scenario, &[]).unwrap_or_else(|| panic!("{key} does not run"));
         assert!(!claims.is_empty(), "{key} claims nothing");
         for claim in claims {
@@ -155,7 +162,7 @@ fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
 #[test]
 fn yaml_snippet_selects_its_policy() {
     for policy in policies(Lang::En) {
-        let (_, demo) = shown(&policy);
+        let (_, demo) = demo_scenario(&policy);
         let text = format!("version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}", page::snippet(&policy, &demo));
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
         let chosen = serde_json::to_value(&scenario).expect("plain data");
@@ -171,7 +178,7 @@ fn commands_on_policy_pages_are_valid() {
     for policy in policies(Lang::En) {
         let page = &pages[&policy.stem()];
         let command = |start: &str| page.lines().find_map(|line| line.strip_prefix(start));
-        let (key, scenario) = shown(&policy);
+        let (key, scenario) = demo_scenario(&policy);
         let set =
             command("switchyard run my.yaml --set ").expect("a way to choose it").split_once('=').expect("a path");
         assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.stem());

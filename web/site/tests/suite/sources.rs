@@ -54,7 +54,8 @@ fn dead_links(file: &Path) -> Vec<String> {
     let is_dead = |target: &String| {
         let (path, anchor) = target.split_once('#').unwrap_or((target, ""));
         let target_file = if path.is_empty() { file.to_owned() } else { file.with_file_name(path) };
-        !target_file.exists() || !anchor.is_empty() && !targets_and_anchors(&target_file).1.iter().any(|candidate| candidate == anchor)
+        !target_file.exists()
+            || !anchor.is_empty() && !targets_and_anchors(&target_file).1.iter().any(|candidate| candidate == anchor)
     };
     targets_and_anchors(file).0.into_iter().filter(|target| !target.contains(':')).filter(is_dead).collect()
 }

@@ -20,14 +20,14 @@ const CLIENT_ROWS_MAX: usize = 128;
 
 /// The clients' traffic, in events per second.
 pub(super) struct Rates {
-/// New requests.
-pub requests: f64,
-/// Attempts, including retries.
-pub attempts: f64,
-/// Attempts served (throughput).
-pub served: f64,
-/// Requests answered in time (goodput).
-pub answered: f64,
+    /// New requests.
+    pub requests: f64,
+    /// Attempts, including retries.
+    pub attempts: f64,
+    /// Attempts served (throughput).
+    pub served: f64,
+    /// Requests answered in time (goodput).
+    pub answered: f64,
 }
 
 /// Returns the mean rates over the last two seconds, or over the last bucket if that is longer.
@@ -36,13 +36,13 @@ pub(super) fn recent_rates(trend: &Trend) -> Rates {
     let rate = |line: usize| {
         let last = trend.lines[line].rchunks(buckets).next().unwrap_or(&[0.0]);
         f64::from(last.iter().sum::<f32>()) / last.len() as f64 / trend.width.as_secs_f64()
-};
-Rates { requests: rate(0), attempts: rate(1), served: rate(2), answered: rate(3) }
+    };
+    Rates { requests: rate(0), attempts: rate(1), served: rate(2), answered: rate(3) }
 }
 
 pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
     let rates = recent_rates(&metrics.trend);
-let format_rate = |rate: f64| format_trimmed(rate, u32::from(rate < 10.0));
+    let format_rate = |rate: f64| format_trimmed(rate, u32::from(rate < 10.0));
     let key_metrics = [
         ("asked", Text::AskedNow, format_rate(rates.requests)),
         ("served", Text::ThroughputNow, format_rate(rates.served)),
@@ -79,8 +79,8 @@ pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
 pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
     let render_layer = |layer: &LayerFigures| {
-        let counts =
-            [layer.requests, layer.answered, layer.failed, layer.requests - layer.answered - layer.failed].map(|count| count.to_string());
+        let counts = [layer.requests, layer.answered, layer.failed, layer.requests - layer.answered - layer.failed]
+            .map(|count| count.to_string());
         [&[name(layer.class)], &counts[..], &[format_decimal(layer.amplification, 2)]].concat()
     };
     let render_client = |client: &ClientView| {

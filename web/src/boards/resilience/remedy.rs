@@ -17,7 +17,10 @@ use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
 /// An input that switches the run to a lane's policy, and the input that reverts it.
 #[derive(PartialEq)]
-struct Remedy { apply: Input, undo: Input, }
+struct Remedy {
+    apply: Input,
+    undo: Input,
+}
 
 /// Initial position of the stall slider, in milliseconds.
 const DEFAULT_STALL_MS: u64 = 1_000;
@@ -41,7 +44,10 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
 fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
     let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
     let label = scene.fill(Text::StallFor, &[&node, &format_duration(duration)]);
-    Some((label, input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: duration })).ok()))
+    Some((
+        label,
+        input_command(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: duration })).ok(),
+    ))
 }
 
 /// Renders the stall slider and a toggle for each remedy.
@@ -107,19 +113,23 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
         return (worker.health == Health::Paused)
             .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
     }
-    let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > requests / 4.0 };
-    Some(if failing && attempts > STORM_ATTEMPTS_PER_REQUEST * requests && served > STORM_SERVED_PER_ANSWER * answered {
-        (scene.translate(Text::LeadStorm).to_owned(), remedy_action)
-    } else if failing {
-        (scene.translate(Text::LeadFailing).to_owned(), remedy_action)
-    } else if clients.outage > 0.0 {
-        (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
-    } else {
-        (
-            summary(scene),
-            stall(scene, Duration::SECOND).filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
-        )
-    })
+    let failing =
+        if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > requests / 4.0 };
+    Some(
+        if failing && attempts > STORM_ATTEMPTS_PER_REQUEST * requests && served > STORM_SERVED_PER_ANSWER * answered {
+            (scene.translate(Text::LeadStorm).to_owned(), remedy_action)
+        } else if failing {
+            (scene.translate(Text::LeadFailing).to_owned(), remedy_action)
+        } else if clients.outage > 0.0 {
+            (scene.fill(Text::LeadCured, &[&format_seconds(clients.outage).replace(' ', "\u{a0}")]), None)
+        } else {
+            (
+                summary(scene),
+                stall(scene, Duration::SECOND)
+                    .filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
+            )
+        },
+    )
 }
 
 #[cfg(test)]

@@ -99,11 +99,11 @@ pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html
         ("mttr", Text::Mttr, format_seconds(metrics.mttr)),
         ("rpo", Text::Rpo, format_seconds(metrics.rpo)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ options(scene, metrics) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ spare_options(scene, metrics) }</div> }
 }
 
 /// Renders a table of the availability (in nines), downtime and price for each number of spares.
-/*>>spare_options*/ pub(super) fn options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+pub(super) fn spare_options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

@@ -12,11 +12,12 @@ use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::metric_label;
 use yew::{Html, classes, html};
 
-pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure: metric, rows }: &Comparison) -> Html {
+pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Comparison) -> Html {
     // The database may come from a version that has more metrics.
     let definition = FIGURES.iter().find(|definition| definition.key == metric);
-    let (unit, better) = definition.map_or((Unit::Ratio, Better::Neither), |definition| (definition.unit, definition.better));
-    let axis = Axis::of(rows.iter().map(|row| row.estimate));
+    let (unit, better) =
+        definition.map_or((Unit::Ratio, Better::Neither), |definition| (definition.unit, definition.better));
+    let axis = Axis::from_estimates(rows.iter().map(|row| row.estimate));
     let verdict = match rows.iter().find(|row| row.wins) {
         Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
         None if rows.iter().all(|row| row.estimate.is_none()) => {
@@ -62,7 +63,7 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis, shortfall: &dyn Fn(&Row) -> O
                     <th scope="col">{ scene.translate(Text::SweepSeeds) }</th>
                 </tr>
             </thead>
-            <tbody>{ for rows.iter().map(|row| line(scene, row, axis, shortfall(row))) }</tbody>
+            <tbody>{ for rows.iter().map(|row| table_row(scene, row, axis, shortfall(row))) }</tbody>
             <tfoot aria-hidden="true">
                 <tr><td></td><td class="db-plot"><svg>{ for axis.ticks().iter().map(label) }</svg></td><td colspan="3"></td></tr>
             </tfoot>
@@ -70,14 +71,15 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis, shortfall: &dyn Fn(&Row) -> O
     }
 }
 
-/*>>table_row*/ fn line(scene: &Scene, row: &Row, axis: &Axis, shortfall: Option<f64>) -> Html {
+fn table_row(scene: &Scene, row: &Row, axis: &Axis, shortfall: Option<f64>) -> Html {
     let [mean, low, high] =
         numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(|value| percent(axis, value)));
     let grid = |(tick, _): &(f64, String)| {
         let x = percent(axis, *tick);
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }
     };
-    let format_estimate = |estimate: Option<_>| estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"));
+    let format_estimate =
+        |estimate: Option<_>| estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"));
     html! {
         <tr class={classes!(row.wins.then_some("db-winner"))}>
             <th scope="row">{ truncate(&row.setting) }</th>
@@ -93,7 +95,7 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis, shortfall: &dyn Fn(&Row) -> O
                 { format_estimate(row.difference) }
                 if let Some(share) = shortfall {
                     <small class="bad">{ scene.fill(Text::DatabaseUndone, &[&format_trimmed(share * 100.0, 1)]) }</small>
-                } else if row.difference.is_some_and(|difference| !difference.is_clear()) {
+                } else if row.difference.is_some_and(|difference| !difference.is_significant()) {
                     <small>{ scene.translate(Text::DatabaseNoise) }</small>
                 }
             </td>

@@ -31,7 +31,10 @@ impl Component for Listing {
 
     fn create(cx: &Context<Self>) -> Self {
         let without_runs = cx.props().ui.database.as_ref().filter(|database| database.contents.runs.is_empty());
-        Self { expanded: without_runs.and_then(|database| database.contents.sweeps.keys().next_back().copied()), metric_index: 0 }
+        Self {
+            expanded: without_runs.and_then(|database| database.contents.sweeps.keys().next_back().copied()),
+            metric_index: 0,
+        }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
@@ -80,7 +83,7 @@ impl Component for Listing {
                 if !runs.is_empty() {
                     <section>
                         <h3>{ scene.translate(Text::DatabaseRuns) }</h3>
-                        <ul class="db-list">{ for runs.iter().rev().map(|(number, run)| runs::line(scene, *number, run)) }</ul>
+                        <ul class="db-list">{ for runs.iter().rev().map(|(number, run)| runs::row(scene, *number, run)) }</ul>
                     </section>
                 }
                 if unlisted > 0 {
@@ -125,11 +128,12 @@ impl Listing {
             return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
         };
         let is_long = comparisons.len() > 1 && comparisons.len() * chosen.rows.len() > ROWS_AT_ONCE;
-        let metric_options: Vec<_> = comparisons.iter().map(|comparison| (comparison.figure.clone(), truncate(&comparison.figure))).collect();
+        let metric_options: Vec<_> =
+            comparisons.iter().map(|comparison| (comparison.metric.clone(), truncate(&comparison.metric))).collect();
         html! {
             <>
                 if is_long {
-                    { chooser(scene, Text::DatabaseFigure, "database-figure", &metric_options, &chosen.figure, cx.link().callback(Msg::Metric)) }
+                    { chooser(scene, Text::DatabaseFigure, "database-figure", &metric_options, &chosen.metric, cx.link().callback(Msg::Metric)) }
                     { chart::chart(scene, sweep, chosen) }
                 } else {
                     { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }

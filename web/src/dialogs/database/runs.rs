@@ -15,9 +15,9 @@ use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
 
 /// Maximum number of overrides, and of unmet expectations, shown for a run.
-/*>>LISTED_MAX*/ const NAMED_MAX: usize = 8;
+const LISTED_MAX: usize = 8;
 
-/*>>row*/ pub fn line(scene: &Scene, number: i64, run: &Run) -> Html {
+pub fn row(scene: &Scene, number: i64, run: &Run) -> Html {
     let lang = scene.ui.lang;
     let state = match run.state {
         State::Finished => Text::DatabaseFinished,
@@ -25,7 +25,7 @@ use yew::{Html, html};
         State::Unfinished => Text::DatabaseUnfinished,
     };
     let overrides = from_text::<Vec<(String, String)>>(&run.overrides).unwrap_or_default();
-    let overrides = overrides.iter().filter(|(path, _)| path != "seed").take(NAMED_MAX);
+    let overrides = overrides.iter().filter(|(path, _)| path != "seed").take(LISTED_MAX);
     html! {
         <li>
             <button class="db-line" data-testid={format!("database-run-{number}")} onclick={scene.on(Command::Database(Request::Run(number)))}>
@@ -33,7 +33,7 @@ use yew::{Html, html};
                 <strong>{ title(lang, run) }</strong>
                 <span class="db-facts">
                     <span>{ scene.fill(state, &[&format_time(run.reached)]) }</span>
-                    { claims(lang, run) }
+                    { expectations(lang, run) }
                     <span>{ scene.fill(Text::DatabaseSeed, &[&truncate(&run.seed)]) }</span>
                     { for policies(lang, run).into_iter().flatten().map(|name| html! { <span>{ name }</span> }) }
                     { for overrides.map(|(path, value)| html! { <code>{ truncate(&format!("{path}={value}")) }</code> }) }
@@ -46,7 +46,8 @@ use yew::{Html, html};
 
 /// Returns the title of `run`, translated if it is a built-in scenario.
 fn title(lang: Lang, run: &Run) -> String {
-    let translated = TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
+    let translated =
+        TITLES.iter().find(|(_, title)| *title == run.title).and_then(|(key, _)| scenario_title(lang, key));
     truncate(translated.unwrap_or(if run.title.is_empty() { &run.source } else { &run.title }))
 }
 
@@ -60,9 +61,9 @@ fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
     Some([policy_name::<Queue>(lang, queue.entry()), node_policy])
 }
 
-/*>>expectations*/ fn claims(lang: Lang, run: &Run) -> Html {
+fn expectations(lang: Lang, run: &Run) -> Html {
     let unmet: Vec<_> =
-        run.claims.iter().filter(|(_, holds)| !holds).take(NAMED_MAX).map(|claim| truncate(&claim.0)).collect();
+        run.claims.iter().filter(|(_, holds)| !holds).take(LISTED_MAX).map(|claim| truncate(&claim.0)).collect();
     match (run.claims.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},
         (false, true) => html! { <span class="good">{ lang.translate(Text::DatabaseMet) }</span> },

@@ -20,16 +20,24 @@ impl EmbedDialog {
         let scene = cx.props();
         let link = cx.link();
         let option = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
-        let forms = [("element", Text::QuoteElement), ("frame", Text::QuoteFrame), ("picture", Text::QuotePicture)]
-            .map(|(key, text)| option(key, text));
+        let forms = [
+            ("element", Text::EmbedDialogElement),
+            ("frame", Text::EmbedDialogFrame),
+            ("picture", Text::EmbedDialogPicture),
+        ]
+        .map(|(key, text)| option(key, text));
         let tabs = panels::available_tabs(scene);
-        let mut panel_options = vec![option("none", Text::QuoteNoPanel)];
+        let mut panel_options = vec![option("none", Text::EmbedDialogNoPanel)];
         panel_options.extend(tabs.iter().map(|tab| option(tab.key(), tab.label())));
-        let start_options =
-            [("now".to_owned(), scene.fill(Text::QuoteNow, &[&format_time(self.at)])), option("start", Text::QuoteStart)];
-        let visitor_default = option("own", Text::QuoteOwn);
-        let themes = [visitor_default.clone(), option("light", Text::QuoteLight), option("dark", Text::QuoteDark)];
-        let langs = [visitor_default, ("en".to_owned(), "English".to_owned()), ("zh".to_owned(), "简体中文".to_owned())];
+        let start_options = [
+            ("now".to_owned(), scene.fill(Text::EmbedDialogNow, &[&format_time(self.at)])),
+            option("start", Text::EmbedDialogStart),
+        ];
+        let visitor_default = option("own", Text::EmbedDialogOwn);
+        let themes =
+            [visitor_default.clone(), option("light", Text::EmbedDialogLight), option("dark", Text::EmbedDialogDark)];
+        let langs =
+            [visitor_default, ("en".to_owned(), "English".to_owned()), ("zh".to_owned(), "简体中文".to_owned())];
         let panel = self.embed.panel.map_or("none", Tab::key);
         let theme = self.theme.map_or("own", Theme::key);
         let lang = self.lang.map_or("own", |lang| if lang == Lang::En { "en" } else { "zh" });
@@ -41,21 +49,21 @@ impl EmbedDialog {
         let is_interactive = self.form != SnippetForm::Picture;
         html! {
             <>
-                { chooser(scene, Text::QuoteForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
+                { chooser(scene, Text::EmbedDialogForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
                 <p class="soft">{ scene.translate(self.form_hint()) }</p>
-                { checkbox(scene, Text::QuoteStage, "embed-stage", self.embed.stage, link.callback(Msg::Stage)) }
-                { chooser(scene, Text::QuotePanel, "embed-panel", &panel_options, panel, on_panel) }
-                { chooser(scene, Text::QuoteFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::Now(index == 0))) }
+                { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.embed.stage, link.callback(Msg::Stage)) }
+                { chooser(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
+                { chooser(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::Now(index == 0))) }
                 <div class="quote-two">
-                    { chooser(scene, Text::QuoteTheme, "embed-theme", &themes, theme, on_theme) }
+                    { chooser(scene, Text::EmbedDialogTheme, "embed-theme", &themes, theme, on_theme) }
                     { chooser(scene, Text::Language, "embed-language", &langs, lang, on_lang) }
                 </div>
                 if is_interactive {
                     <div class="quote-two">
                         { self.height(cx) }
                         <div>
-                            { checkbox(scene, Text::QuoteControls, "embed-controls", self.embed.controls, link.callback(Msg::Controls)) }
-                            { checkbox(scene, Text::QuoteAutoplay, "embed-autoplay", self.autoplay, link.callback(Msg::Autoplay)) }
+                            { checkbox(scene, Text::EmbedDialogControls, "embed-controls", self.embed.controls, link.callback(Msg::Controls)) }
+                            { checkbox(scene, Text::EmbedDialogAutoplay, "embed-autoplay", self.autoplay, link.callback(Msg::Autoplay)) }
                         </div>
                     </div>
                 }
@@ -67,9 +75,9 @@ impl EmbedDialog {
     /// Returns the explanation of the chosen kind of snippet.
     fn form_hint(&self) -> Text {
         match self.form {
-            SnippetForm::Element => Text::QuoteElementTold,
-            SnippetForm::Frame => Text::QuoteFrameTold,
-            SnippetForm::Picture => Text::QuotePictureTold,
+            SnippetForm::Element => Text::EmbedDialogElementDescription,
+            SnippetForm::Frame => Text::EmbedDialogFrameDescription,
+            SnippetForm::Picture => Text::EmbedDialogPictureDescription,
         }
     }
 
@@ -81,10 +89,10 @@ impl EmbedDialog {
         });
         html! {
             <label>
-                <span>{ scene.translate(Text::QuoteHeight) }</span>
+                <span>{ scene.translate(Text::EmbedDialogHeight) }</span>
                 <DraftInput value={self.height.map(|height| height.to_string()).unwrap_or_default()}>
                     <input type="number" inputmode="numeric" min="120" max="4000" step="10" data-testid="embed-height"
-                        placeholder={scene.translate(Text::QuoteHeightAuto)} {onchange} />
+                        placeholder={scene.translate(Text::EmbedDialogHeightAuto)} {onchange} />
                 </DraftInput>
             </label>
         }
@@ -102,31 +110,32 @@ impl EmbedDialog {
                 (
                     location.key().to_owned(),
                     match location {
-                        PictureLocation::Site => scene.translate(Text::QuoteSite).to_owned(),
-                        PictureLocation::Inline => scene.fill(Text::QuoteInline, &[&format_bytes(picture)]),
-                        PictureLocation::File => scene.translate(Text::QuoteFile).to_owned(),
+                        PictureLocation::Site => scene.translate(Text::EmbedDialogSite).to_owned(),
+                        PictureLocation::Inline => scene.fill(Text::EmbedDialogInline, &[&format_bytes(picture)]),
+                        PictureLocation::File => scene.translate(Text::EmbedDialogFile).to_owned(),
                     },
                 )
             })
             .collect();
         let location = self.location();
-        let on_location = link
-            .callback(move |index: usize| Msg::Location(locations.get(index).copied().unwrap_or(PictureLocation::File)));
+        let on_location = link.callback(move |index: usize| {
+            Msg::Location(locations.get(index).copied().unwrap_or(PictureLocation::File))
+        });
         let lacks_picture = self.svg.is_none();
         html! {
             <>
                 if self.form != SnippetForm::Frame {
-                    { chooser(scene, Text::QuotePictureIs, "embed-picture", &location_options, location.key(), on_location) }
+                    { chooser(scene, Text::EmbedDialogPictureIs, "embed-picture", &location_options, location.key(), on_location) }
                     if location == PictureLocation::File {
                         <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
-                            { scene.fill(Text::QuoteSave, &[PICTURE_FILE]) }
+                            { scene.fill(Text::EmbedDialogSave, &[PICTURE_FILE]) }
                         </button>
                     }
                 }
                 if self.is_sibling_file() {
-                    <p class="bad" role="status">{ scene.fill(Text::QuoteLong, &[&self.run().len().to_string(), &share::FRAGMENT_MAX.to_string()]) }</p>
+                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_MAX.to_string()]) }</p>
                     <button class="plain boxed" data-testid="save-run" onclick={link.callback(|_| Msg::SaveRun)}>
-                        { scene.fill(Text::QuoteSave, &[RUN_FILE]) }
+                        { scene.fill(Text::EmbedDialogSave, &[RUN_FILE]) }
                     </button>
                 }
             </>
@@ -137,15 +146,15 @@ impl EmbedDialog {
     pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let size_label = self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
-        let disabled = self.svg.is_none() || self.packing;
+        let disabled = self.svg.is_none() || self.is_fetching_template;
         html! {
-            <section class="quote-offline" aria-label={scene.translate(Text::QuoteOffline)}>
+            <section class="quote-offline" aria-label={scene.translate(Text::EmbedDialogOffline)}>
                 <div>
-                    <h3>{ scene.translate(Text::QuoteOffline) }</h3>
-                    <p class="soft">{ scene.translate(Text::QuoteOfflineTold) }</p>
+                    <h3>{ scene.translate(Text::EmbedDialogOffline) }</h3>
+                    <p class="soft">{ scene.translate(Text::EmbedDialogOfflineDescription) }</p>
                 </div>
-                <button class="plain boxed" data-testid="save-html" {disabled} aria-busy={self.packing.to_string()}
-                    onclick={cx.link().callback(|_| Msg::SaveAll)}>{ scene.translate(Text::QuoteSaveAll) }{ size_label }</button>
+                <button class="plain boxed" data-testid="save-html" {disabled} aria-busy={self.is_fetching_template.to_string()}
+                    onclick={cx.link().callback(|_| Msg::SaveAll)}>{ scene.translate(Text::EmbedDialogSaveAll) }{ size_label }</button>
             </section>
         }
     }
@@ -156,7 +165,8 @@ impl EmbedDialog {
         let link = cx.link();
         let width = |width: Option<u32>| {
             let pressed = self.width == width;
-            let label = width.map_or_else(|| scene.translate(Text::QuoteFull).to_owned(), |width| width.to_string());
+            let label =
+                width.map_or_else(|| scene.translate(Text::EmbedDialogFull).to_owned(), |width| width.to_string());
             html! {
                 <button class={classes!("plain", pressed.then_some("pressed"))} aria-pressed={pressed.to_string()}
                     data-testid={format!("embed-width-{}", width.unwrap_or(0))} onclick={link.callback(move |_| Msg::Width(width))}>{ label }</button>
@@ -164,19 +174,19 @@ impl EmbedDialog {
         };
         let is_interactive = self.form != SnippetForm::Picture;
         let running = is_interactive && self.is_preview_running;
-        let label = if running { Text::QuoteStop } else { Text::QuoteRun };
+        let label = if running { Text::EmbedDialogStop } else { Text::EmbedDialogRun };
         let width_style = self.width.map(|width| format!("width: {width}px"));
         html! {
-            <section class="quote-preview" aria-label={scene.translate(Text::QuotePreview)}>
+            <section class="quote-preview" aria-label={scene.translate(Text::EmbedDialogPreview)}>
                 <header>
-                    <h3>{ scene.translate(Text::QuotePreview) }</h3>
-                    <span class="quote-widths" role="group" aria-label={scene.translate(Text::QuoteWidth)}>{ for WIDTHS.map(width) }</span>
+                    <h3>{ scene.translate(Text::EmbedDialogPreview) }</h3>
+                    <span class="quote-widths" role="group" aria-label={scene.translate(Text::EmbedDialogWidth)}>{ for WIDTHS.map(width) }</span>
                     if is_interactive {
                         <button class="plain boxed" data-testid="embed-run"
                             onclick={link.callback(move |_| Msg::Run(!running))}>{ scene.translate(label) }</button>
                     }
                 </header>
-                <div class="quote-page" tabindex="0" role="group" aria-label={scene.translate(Text::QuotePreview)}>
+                <div class="quote-page" tabindex="0" role="group" aria-label={scene.translate(Text::EmbedDialogPreview)}>
                     <div ~style={width_style} data-testid="embed-preview" aria-busy={(self.pending_count > 0).to_string()}>
                         if running { { self.frame() } } else { { self.picture(scene) } }
                     </div>
@@ -215,25 +225,25 @@ impl EmbedDialog {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>
             }
         };
-        let characters = |count: usize| scene.fill(Text::QuoteCharacters, &[&count.to_string()]);
+        let characters = |count: usize| scene.fill(Text::EmbedDialogCharacters, &[&count.to_string()]);
         let download_sizes = self.sizes.filter(|_| self.form != SnippetForm::Picture).map(|sizes| {
             let picture_bytes =
                 self.svg.as_ref().filter(|_| self.location() != PictureLocation::Inline).map_or(0, |svg| svg.len());
             let initial_download = if self.form == SnippetForm::Element {
                 format_bytes(sizes.element as usize + picture_bytes)
             } else {
-                scene.translate(Text::QuoteAtOnce).to_owned()
+                scene.translate(Text::EmbedDialogAtOnce).to_owned()
             };
             html! {
                 <>
-                    { definition(Text::QuoteBefore, "embed-before", initial_download) }
-                    { definition(Text::QuoteAfter, "embed-after", format_bytes(sizes.figure as usize)) }
+                    { definition(Text::EmbedDialogBefore, "embed-before", initial_download) }
+                    { definition(Text::EmbedDialogAfter, "embed-after", format_bytes(sizes.figure as usize)) }
                 </>
             }
         });
         let copy_status = match self.copied {
-            Some(true) => scene.translate(Text::QuoteCopied),
-            Some(false) => scene.translate(Text::QuoteNotCopied),
+            Some(true) => scene.translate(Text::EmbedDialogCopied),
+            Some(false) => scene.translate(Text::EmbedDialogNotCopied),
             None => "",
         };
         let onfocus = |event: FocusEvent| {
@@ -242,16 +252,16 @@ impl EmbedDialog {
             }
         };
         html! {
-            <section class="quote-result" aria-label={scene.translate(Text::QuoteSnippet)}>
+            <section class="quote-result" aria-label={scene.translate(Text::EmbedDialogSnippet)}>
                 <header>
-                    <h3>{ scene.translate(Text::QuoteSnippet) }</h3>
+                    <h3>{ scene.translate(Text::EmbedDialogSnippet) }</h3>
                     <span class="soft" role="status" data-testid="embed-copied">{ copy_status }</span>
-                    <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::QuoteCopy) }</button>
+                    <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
                 </header>
-                <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::QuoteSnippet)} value={markup} {onfocus} />
+                <textarea readonly=true rows="6" spellcheck="false" data-testid="embed-snippet" aria-label={scene.translate(Text::EmbedDialogSnippet)} value={markup} {onfocus} />
                 <dl class="quote-facts">
-                    { definition(Text::QuoteSnippet, "embed-length", characters(char_count)) }
-                    if self.form != SnippetForm::Picture { { definition(Text::QuoteAddress, "embed-address", characters(url_length)) } }
+                    { definition(Text::EmbedDialogSnippet, "embed-length", characters(char_count)) }
+                    if self.form != SnippetForm::Picture { { definition(Text::EmbedDialogAddress, "embed-address", characters(url_length)) } }
                     { download_sizes }
                 </dl>
             </section>

@@ -59,7 +59,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
                     onchange={text_callback(cx, edit_code(|code, text| code.start = text))} /></label>
             <fieldset>
                 <legend>{ scene.translate(Text::CodeTestsOnce) }</legend>
-                <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(index, bound)| line(cx, code, index, bound)) }</ol>
+                <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(index, bound)| test_row(cx, code, index, bound)) }</ol>
                 <div class="maker-offers">
                     <button class="plain boxed" id="make-test" data-testid="make-test" onclick={add}>{ scene.translate(Text::MakeAddTest) }</button>
                 </div>
@@ -68,7 +68,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
     }
 }
 
-/*>>test_row*/ fn line(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, bound: &Bound) -> Html {
+fn test_row(cx: &Context<ExerciseMaker>, code: &CodeExercise, index: usize, bound: &Bound) -> Html {
     let scene = cx.props();
     let role = code.role;
     let metric_options = numbered(measures(role).iter().map(|measure| scene.translate(measure.label)));

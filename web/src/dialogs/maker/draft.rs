@@ -2,8 +2,8 @@
 //!
 //! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario may change in a later version, and students' completion codes must remain valid after that.
 
-use super::code::CodeExercise;
 use super::bilingual::fill_bilingual;
+use super::code::CodeExercise;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
@@ -50,7 +50,7 @@ pub struct CapturedRun {
 }
 
 impl CapturedRun {
-    /*>>from_session*/ pub fn of(session: &Session, title: String) -> Self {
+    pub fn from_session(session: &Session, title: String) -> Self {
         let scenario = session.scenario();
         let now = session.now();
         let end = scenario.until.map(|_| session.until());
@@ -138,7 +138,7 @@ impl Draft {
     /// Builds the exercise and checks its solvability. Returns a localised error if the form is incomplete or invalid.
     pub fn build(&self, lang: Lang) -> Result<(Assignment, Solvability), String> {
         if let Some(code) = &self.code {
-            return self.assignment_of(code, lang);
+            return self.build_code_exercise(code, lang);
         }
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {
@@ -161,7 +161,7 @@ impl Draft {
         Ok((assignment, solvability))
     }
 
-    /*>>build_code_exercise*/ fn assignment_of(&self, code: &CodeExercise, lang: Lang) -> Result<(Assignment, Solvability), String> {
+    fn build_code_exercise(&self, code: &CodeExercise, lang: Lang) -> Result<(Assignment, Solvability), String> {
         let missing_test_error = || lang.translate(Text::MakeNeedsTest).to_owned();
         let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(missing_test_error)?;
         let mut file = self.base_file(Text::MakeUsualCode);
@@ -171,7 +171,8 @@ impl Draft {
         // Use one judge per seed, so that a script is rejected at the first seed that it fails.
         let judges: Vec<_> = coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
         let passes = |script: &Script| judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed);
-        let solvability = match (coding.trivial_scripts().into_iter().find(passes), scenario.policies.script(code.role)) {
+        let solvability = match (coding.trivial_scripts().into_iter().find(passes), scenario.policies.script(code.role))
+        {
             (Some(trivial), _) if trivial == coding.start() => Solvability::SolvedWithoutInput,
             (Some(trivial), _) => Solvability::Trivial(trivial.source().to_owned()),
             (None, Some(teacher_script)) if passes(teacher_script) => Solvability::Solved,
@@ -184,7 +185,8 @@ impl Draft {
     fn base_file(&self, default_task: Text) -> ExerciseFile {
         let mut file = ExerciseFile::default();
         file.title = self.title.trim().into();
-        file.task = if self.task.trim().is_empty() { fill_bilingual(default_task, "") } else { self.task.trim().into() };
+        file.task =
+            if self.task.trim().is_empty() { fill_bilingual(default_task, "") } else { self.task.trim().into() };
         file.scenario = self.scenario();
         if !self.is_prediction {
             file.hints = self.hints.lines().map(str::trim).filter(|hint| !hint.is_empty()).map(Words::from).collect();
@@ -231,7 +233,7 @@ mod tests {
     use switchyard::builtin;
     use switchyard::scenario::{Input, from_text, to_yaml};
 
-    /*>>goal_row*/ fn line(when: &str) -> GoalRow {
+    fn goal_row(when: &str) -> GoalRow {
         GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
     }
 
@@ -242,8 +244,8 @@ mod tests {
     }
 
     fn without_leader(session: &Session) -> Draft {
-        let goals = vec![line("no leader and control.offices >= 1"), line("exactly 1 leader")];
-        Draft { goals, may: vec!["crash".to_owned()], ..Draft::new(CapturedRun::of(session, String::new())) }
+        let goals = vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
+        Draft { goals, may: vec!["crash".to_owned()], ..Draft::new(CapturedRun::from_session(session, String::new())) }
     }
 
     #[test]
@@ -277,9 +279,11 @@ mod tests {
     #[test]
     fn prediction_answer_depends_on_capture_time() {
         let answer = |seconds: u64| {
-            let run = CapturedRun::of(&leader_crash(Time(seconds * 1_000_000)), String::new());
-            let choices = vec![line("n2 is down"), line("n3 is down")];
-            Draft { is_prediction: true, choices, ..Draft::new(run) }.build(Lang::En).map(|(_, solvability)| solvability)
+            let run = CapturedRun::from_session(&leader_crash(Time(seconds * 1_000_000)), String::new());
+            let choices = vec![goal_row("n2 is down"), goal_row("n3 is down")];
+            Draft { is_prediction: true, choices, ..Draft::new(run) }
+                .build(Lang::En)
+                .map(|(_, solvability)| solvability)
         };
         assert_eq!(answer(3), Ok(Solvability::Answer(1, Time(6_000_000))));
         assert_eq!(answer(12), Ok(Solvability::Answer(0, Time(16_000_000))));
@@ -296,7 +300,9 @@ mod tests {
                 Session::new(switchyard_picture::script::sample_scenario(role).0.scripted(role, script)).unwrap();
             let mut code = CodeExercise::new(role);
             code.bounds[0].max = max;
-            Draft { code: Some(code), ..Draft::new(CapturedRun::of(&session, String::new())) }.build(Lang::En).unwrap()
+            Draft { code: Some(code), ..Draft::new(CapturedRun::from_session(&session, String::new())) }
+                .build(Lang::En)
+                .unwrap()
         };
         let (assignment, solvability) = build("task.work", 1.0);
         assert_eq!(
@@ -316,15 +322,17 @@ mod tests {
         let mut code = CodeExercise { start: "fn key(task, now) { -task.work }".to_owned(), ..CodeExercise::new(role) };
         code.bounds[0].rival = Some(0);
         code.bounds[0].max = 1.0;
-        let run =
-            CapturedRun::of(&Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(), String::new());
+        let run = CapturedRun::from_session(
+            &Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(),
+            String::new(),
+        );
         let (_, solvability) = Draft { code: Some(code), ..Draft::new(run) }.build(Lang::En).unwrap();
         assert_eq!(solvability, Solvability::Trivial("fn key(task, now) { 0 }".to_owned()));
     }
 
     #[test]
     fn invalid_condition_is_reported() {
-        let draft = Draft { goals: vec![line("n9 leads")], ..without_leader(&leader_crash(Time::ZERO)) };
+        let draft = Draft { goals: vec![goal_row("n9 leads")], ..without_leader(&leader_crash(Time::ZERO)) };
         assert!(draft.build(Lang::En).unwrap_err().contains("there is no node \"n9\""));
     }
 }

@@ -38,12 +38,14 @@ pub fn text_callback(
 ) -> Callback<Event> {
     edit_callback(cx, edit).reform(|event: Event| {
         let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-        input_value.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value())).unwrap_or_default()
+        input_value
+            .or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value()))
+            .unwrap_or_default()
     })
 }
 
 /// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no longer exist, for example after a second click.
-/*>>edit_row*/ fn edit_line<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
+fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut Draft, T) + Clone {
     move |draft, value| {
         if let Some(row) = draft.goal_rows_mut().get_mut(index) {
             edit(row, value);
@@ -78,7 +80,7 @@ impl ExerciseMaker {
                 { self.run(cx) }
                 if let Some(code) = code { { code } } else {
                     if !draft.is_prediction { { self.allowed(cx) } }
-                    { self.lines(cx) }
+                    { self.goal_list(cx) }
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
                     <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={text_callback(cx, |draft, text| draft.title = text)} /></label>
@@ -92,7 +94,8 @@ impl ExerciseMaker {
         let scene = cx.props();
         let draft = &self.draft;
         let run = &draft.run;
-        let prediction_title = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+        let prediction_title =
+            draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
         let until = text_callback(cx, |draft, text| {
             if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds)) {
                 draft.run.until = Time((seconds * 1e6).round() as u64);
@@ -130,7 +133,8 @@ impl ExerciseMaker {
             });
             Some(checkbox(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|entry| entry == name), set))
         };
-        let on_inputs_max = text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
+        let on_inputs_max =
+            text_callback(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
         html! {
             <fieldset data-testid="make-may">
                 <legend>{ scene.translate(Text::MakeMay) }</legend>
@@ -141,7 +145,7 @@ impl ExerciseMaker {
         }
     }
 
-    /*>>goal_list*/ fn lines(&self, cx: &Context<Self>) -> Html {
+    fn goal_list(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let draft = &self.draft;
         let add_button = |row: &GoalRow, label: &str| {
@@ -153,23 +157,23 @@ impl ExerciseMaker {
         html! {
             <fieldset>
                 <legend>{ scene.translate(if draft.is_prediction { Text::MakeChoices } else { Text::MakeGoals }) }</legend>
-                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(index, row)| self.line(cx, index, row)) }</ol>
+                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(index, row)| self.goal_row(cx, index, row)) }</ol>
                 <div class="maker-offers">
                     <span class="soft" id="make-offers" tabindex="-1">{ scene.translate(Text::MakeAdd) }</span>
-                    { for self.conditions.iter().map(|row| add_button(row, row.goal.said(scene.ui.lang.tag()))) }
+                    { for self.conditions.iter().map(|row| add_button(row, row.goal.description(scene.ui.lang.tag()))) }
                     { add_button(&GoalRow::default(), scene.translate(Text::MakeOwn)) }
                 </div>
             </fieldset>
         }
     }
 
-    /*>>goal_row*/ fn line(&self, cx: &Context<Self>, index: usize, row: &GoalRow) -> Html {
+    fn goal_row(&self, cx: &Context<Self>, index: usize, row: &GoalRow) -> Html {
         let scene = cx.props();
         let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
         let kind = KINDS.iter().find(|(kind, ..)| *kind == row.kind).map_or("", |(_, key, _)| key);
-        let choose = edit_callback(cx, edit_line(index, |row, chosen: usize| row.kind = KINDS[chosen].0));
-        let on_condition = text_callback(cx, edit_line(index, |row, text| row.goal.when = text));
-        let on_description = text_callback(cx, edit_line(index, |row, text: String| row.goal.say = text.trim().into()));
+        let choose = edit_callback(cx, edit_row(index, |row, chosen: usize| row.kind = KINDS[chosen].0));
+        let on_condition = text_callback(cx, edit_row(index, |row, text| row.goal.when = text));
+        let on_description = text_callback(cx, edit_row(index, |row, text: String| row.goal.say = text.trim().into()));
         let remove = edit_callback(cx, move |draft, _| {
             if index < draft.goal_rows().len() {
                 draft.goal_rows_mut().remove(index);
@@ -184,7 +188,7 @@ impl ExerciseMaker {
                 <label><span>{ scene.translate(Text::MakeCondition) }</span>
                     <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={row.goal.when.clone()} onchange={on_condition} /></label>
                 <label><span>{ scene.translate(Text::MakeWords) }</span>
-                    <input type="text" value={row.goal.say.say(scene.ui.lang.tag()).to_owned()} onchange={on_description} /></label>
+                    <input type="text" value={row.goal.say.translate(scene.ui.lang.tag()).to_owned()} onchange={on_description} /></label>
                 <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>
             </li>
         }

@@ -1,7 +1,7 @@
 //! The actions and conditions that the form offers for a scenario, so that clicks are enough to make an exercise.
 
-use super::draft::{GoalKind, GoalRow};
 use super::bilingual::fill_bilingual;
+use super::draft::{GoalKind, GoalRow};
 use switchyard::exercise::{Goal, INPUTS};
 use switchyard::predicate::Names;
 use switchyard_picture::text::Text;

@@ -38,7 +38,8 @@ pub struct Pictures {
 impl Pictures {
     /// Queues those of `entries` that have no thumbnail yet.
     pub fn enqueue(&mut self, entries: &[SavedRun], callback: &Callback<PictureMsg>) {
-        let missing = entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
+        let missing =
+            entries.iter().take(PICTURES_MAX).map(|entry| &entry.id).filter(|id| !self.cache.contains_key(*id));
         self.waiting = missing.cloned().collect();
         if self.current.is_none() {
             self.next(callback);

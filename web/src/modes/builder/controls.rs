@@ -78,7 +78,8 @@ impl Form<'_> {
         };
         let decrement = button(-1.0, Text::BuildLess, "−", "less");
         let increment = button(1.0, Text::BuildPlus, "+", "more");
-        let parse = Box::new(move |text: &str| text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit));
+        let parse =
+            Box::new(move |text: &str| text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit));
         html! {
             <div class="builder-row">
                 <span aria-hidden="true">{ label }</span>
@@ -140,8 +141,8 @@ pub(super) fn policy_rows<F: Family>(
     set: fn(Policy<F>) -> Edit,
 ) -> Html {
     let lang = form.scene.ui.lang;
-    let view = PolicyView::of(policy);
-    let Some(table) = PolicyTable::of::<F>(lang, view.key) else { return html! {} };
+    let view = PolicyView::from_policy(policy);
+    let Some(table) = PolicyTable::for_family::<F>(lang, view.key) else { return html! {} };
     let choice = |&(key, name): &(&'static str, &'static str)| {
         (key, name, Policy::new(key).filter(|_| key != view.key).map(set))
     };

@@ -60,7 +60,7 @@ impl Diagram<'_> {
         let Form { scene, system } = self.form;
         let rate: f64 = system.entries().filter_map(|source| system.arrival_rate(source)).sum();
         let shape = system.entries().find_map(|source| Shape::arrivals(system, source));
-        let listed = system.listed.iter().sum::<usize>();
+        let listed = system.listed_task_counts.iter().sum::<usize>();
         html! {
             <div class="builder-card builder-clients">
                 { self.title(Part::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
@@ -85,7 +85,8 @@ impl Diagram<'_> {
     }
 
     fn column(self, column: &Column, is_wide: bool) -> Html {
-        let is_expanded = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
+        let is_expanded =
+            matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
         let path = |wire: &Wire| {
             let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
             html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
@@ -95,13 +96,14 @@ impl Diagram<'_> {
             Slot::Passing(weight) => html! { <div class="builder-passing" ~style={wire_width(weight)}></div> },
         };
         // Label only the first wire into each card, because the labels would overlap.
-        let is_first =
-            |(index, wire): &(usize, &Wire)| column.wires[..*index].iter().all(|earlier| earlier.ends[1] != wire.ends[1]);
+        let is_first = |(index, wire): &(usize, &Wire)| {
+            column.wires[..*index].iter().all(|earlier| earlier.ends[1] != wire.ends[1])
+        };
         html! {
             <>
                 <div class="builder-wires">
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><g>{ for column.wires.iter().map(path) }</g></svg>
-                    { for column.wires.iter().enumerate().filter(is_first).map(|(_, wire)| self.on_wire(wire)) }
+                    { for column.wires.iter().enumerate().filter(is_first).map(|(_, wire)| self.wire_overlay(wire)) }
                 </div>
                 <div class={classes!("builder-column", is_expanded.then_some("alone"))}>{ for column.slots.iter().map(slot) }</div>
             </>
@@ -109,7 +111,7 @@ impl Diagram<'_> {
     }
 
     /// Renders the label of a call, or the button that inserts a tier between the clients and the tier that they call.
-    /*>>wire_overlay*/ fn on_wire(self, wire: &Wire) -> Html {
+    fn wire_overlay(self, wire: &Wire) -> Html {
         let Form { system, .. } = self.form;
         let label = wire.label.map(|(rate, probability)| {
             let share = (probability < 1.0).then(|| format!("{} %", format_percent(probability)));
@@ -140,9 +142,10 @@ impl Diagram<'_> {
         let is_bottleneck = self.load.bottleneck() == Some(index);
         let first_source = tier.sources.first().copied();
         let holds_worker = first_source.is_some_and(|source| system.holds_worker(source));
-        let service =
-            first_source.filter(|_| tier.sources.len() == 1).and_then(|source| system.scenario().workload[source].service.as_ref());
-        let central = if tier.is_open { view.central.length } else { 0 };
+        let service = first_source
+            .filter(|_| tier.sources.len() == 1)
+            .and_then(|source| system.scenario().workload[source].service.as_ref());
+        let central = if tier.uses_all_workers { view.central.length } else { 0 };
         let waiting = central + replicas.iter().map(|worker| worker.queue.length).sum::<usize>();
         let is_off = |worker: &WorkerView| {
             tier.autoscaler.is_some() && view.containers.iter().all(|container| container.node != Some(worker.id))

@@ -23,14 +23,14 @@ const CLICK_PX: i32 = 4;
 const BARS_MAX: usize = 40;
 
 /// Returns the step to which fault times snap, in microseconds: a power of 10 that is at most a 50th of the run.
-/*>>snap_step*/ fn grid(end: Time) -> u64 {
+fn snap_step(end: Time) -> u64 {
     10_u64.pow((end.0 / 50).max(1).ilog10())
 }
 
 /// Returns the edit that adds a fault. A slowdown lasts for the whole run. Other faults start a quarter into the run, or after the last fault.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
-    let step = grid(form.scene.frame.timeline_end);
+    let step = snap_step(form.scene.frame.timeline_end);
     let last = form.system.faults.iter().filter_map(|fault| fault.to).max().filter(|last| last.0 < end.0 / 4 * 3);
     let from = last.map_or(end.0 / 4, |last| last.0 + end.0 / 6) / step * step;
     let (from, to) = match kind {
@@ -40,12 +40,12 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     Edit::Fault(None, Some(Fault { kind, node, from, to }))
 }
 
-/*>>tier_fault*/ pub(super) fn of_tier(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
+pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
     Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
 /// Returns the edit that crashes the control node that leads at the end of the run, and therefore after the last fault.
-/*>>leader_crash*/ pub(super) fn of_control(form: Form) -> Option<Edit> {
+pub(super) fn leader_crash(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame.leader().or(frame.view.control.first()).filter(|_| form.system.scenario().is_replicated())?;
     Some(new_fault(form, FaultKind::Crash, frame.replica_name(leader.id)))
@@ -57,8 +57,8 @@ pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
     let title = format!("+ {}", scene.translate(Text::BuildFault));
     let mut choices: Vec<Choice> = vec![("", &title, None)];
-    let kinds = FaultKind::ALL.map(|kind| (kind.key(), scene.translate(kind.label()), of_tier(form, tier, kind)));
-    let leader = ("leader", scene.translate(Text::BuildCrashControl), of_control(form));
+    let kinds = FaultKind::ALL.map(|kind| (kind.key(), scene.translate(kind.label()), tier_fault(form, tier, kind)));
+    let leader = ("leader", scene.translate(Text::BuildCrashControl), leader_crash(form));
     choices.extend(kinds.into_iter().chain([leader]).filter(|(.., edit)| edit.is_some()));
     html! { <label class="builder-add-fault"><span class="unseen">{ &title }</span>{ form.select("add-fault", &choices) }</label> }
 }
@@ -95,7 +95,8 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     names.extend(controls.map(|node| scene.frame.replica_name(node.id)));
     names.extend((!names.contains(&fault.node)).then(|| fault.node.clone()));
     let moved_to = |node: &String| Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }));
-    let nodes: Vec<Choice> = names.iter().map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name)))).collect();
+    let nodes: Vec<Choice> =
+        names.iter().map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name)))).collect();
     html! {
         <>
             <h4>{ fault.describe(scene.ui.lang) }</h4>
@@ -131,7 +132,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let element = node.cast::<Element>();
         let width = width.clone();
         let watch =
-            |element: Element| browser::ResizeWatcher::of(&element.clone(), move || width.set(element.client_width()));
+            |element: Element| browser::ResizeWatcher::new(&element.clone(), move || width.set(element.client_width()));
         let watcher = element.and_then(watch);
         move || drop(watcher)
     });
@@ -140,9 +141,11 @@ pub fn FaultBars(scene: &Scene) -> Html {
     let faults = &state.system.faults;
     let end = scene.frame.timeline_end;
     let width = f64::from(*width).max(1.0);
-    let step = grid(end) as i64;
+    let step = snap_step(end) as i64;
     let dragged = move |fault: &Fault, active_drag: Drag| {
-        let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64 / step as f64).round() as i64 * step;
+        let offset = (f64::from(active_drag.to_px - active_drag.from_px) / width * end.0 as f64 / step as f64).round()
+            as i64
+            * step;
         fault.moved(if active_drag.is_stretching { [0, offset] } else { [offset, offset] }, end)
     };
     let px = |at: Time| (at.0 as f64 / end.0.max(1) as f64).min(1.0) * width;
@@ -176,12 +179,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
                 ("pointerdown", _) if event.button() == 0 => {
                     // Without the capture a drag still works above the bar.
                     let _ = target.set_pointer_capture(event.pointer_id());
-                    drag_state.set(Some(Drag {
-                        index,
-                        is_stretching: target.tag_name() == "I",
-                        from_px: x,
-                        to_px: x,
-                    }));
+                    drag_state.set(Some(Drag { index, is_stretching: target.tag_name() == "I", from_px: x, to_px: x }));
                 }
                 ("pointermove", Some(active_drag)) => drag_state.set(Some(active_drag)),
                 ("pointerup", Some(active_drag)) => {
@@ -200,7 +198,8 @@ pub fn FaultBars(scene: &Scene) -> Html {
         let edit = form.emit();
         let select = scene.on(Command::Build(BuildRequest::Select(Part::Fault(index))));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            let moved = |offset: i64| Some(original.moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end));
+            let moved =
+                |offset: i64| Some(original.moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end));
             match event.key().as_str() {
                 "ArrowLeft" => edit.emit(Edit::Fault(Some(index), moved(-step))),
                 "ArrowRight" => edit.emit(Edit::Fault(Some(index), moved(step))),

@@ -18,7 +18,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
     let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable);
     html! {
         <section class="builder-goal" aria-label={scene.translate(Text::BuildGoal)}>
-            <div>{ statement(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.map(|variable| finder(scene, state, variable)) }</div>
+            <div>{ goal_inputs(Form { scene, system: &state.system }) }{ verdict(scene, state) }{ for variable.map(|variable| search_controls(scene, state, variable)) }</div>
             if let Some(((search, goal), variable)) = search {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
@@ -29,7 +29,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
     }
 }
 
-/*>>goal_inputs*/ fn statement(form: Form) -> Html {
+fn goal_inputs(form: Form) -> Html {
     let Form { scene, system } = form;
     let statistic = system.goal.as_ref().map_or("p99", Goal::statistic).to_owned();
     let max = system.goal.as_ref().and_then(|goal| Duration::from_secs_f64(goal.max)).map(|max| max.to_string());
@@ -71,7 +71,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 }
 
 /// Renders the button that starts or cancels the search, and the selector for the parameter to vary.
-/*>>search_controls*/ fn finder(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
+fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
     let vary = |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
     let option = |variable: &Variable| {
         let label = variable.label(scene.ui.lang);
@@ -123,7 +123,8 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     let seeds = trials.values.len().to_string();
     let interval = trials.estimate().and_then(|estimate| {
         let [low, high] = estimate.interval?;
-        let [mean, low, high] = [estimate.mean, low.max(0.0), high].map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
+        let [mean, low, high] =
+            [estimate.mean, low.max(0.0), high].map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
         Some(scene.fill(Text::BuildInterval, &[Goal::name(lang, goal.statistic()), &mean, &low, &high]))
     });
     let borderline_note = findings.doubtful().next().map(|(value, trials)| {

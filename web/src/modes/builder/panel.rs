@@ -14,7 +14,7 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Maximum number of paths listed for scenario settings that the builder preserves but has no control for.
-/*>>PRESERVED_PATHS_MAX*/ const KEPT_MAX: usize = 40;
+const PRESERVED_PATHS_MAX: usize = 40;
 
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
@@ -28,7 +28,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     };
     // All faults share one key, so that the fields are not recreated when an edit changes a fault's index.
     let key = if let Part::Fault(_) = state.selected { "fault".to_owned() } else { format!("{:?}", state.selected) };
-    let preserved_paths = &state.system.kept;
+    let preserved_paths = &state.system.uneditable_paths;
     html! {
         <section class="builder-side" id="builder-side" tabindex="-1" data-testid="build-panel" aria-label={title.clone()}>
             <header>
@@ -38,7 +38,7 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             </header>
             <><div class="builder-form" {key}>{ body }</div></>
             if !preserved_paths.is_empty() {
-                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(KEPT_MAX)].join(", ") }{ (preserved_paths.len() > KEPT_MAX).then_some(", …") }</code></p>
+                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(PRESERVED_PATHS_MAX)].join(", ") }{ (preserved_paths.len() > PRESERVED_PATHS_MAX).then_some(", …") }</code></p>
             }
         </section>
     }
@@ -55,7 +55,8 @@ fn clients(form: Form) -> Html {
             </>
         }
     };
-    let resilience_form = ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
+    let resilience_form =
+        ResilienceForm { lang: scene.ui.lang, prefix: "build-", emit: form.emit().reform(Edit::Policy) };
     let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
     html! {
         <>
@@ -82,7 +83,7 @@ fn control_plane(form: Form) -> Html {
     html! {
         <>
             { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }
-            <div class="builder-verbs">{ for faults::of_control(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
+            <div class="builder-verbs">{ for faults::leader_crash(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
         </>
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let policies = &system.scenario().policies;
     let sole_source = if let [source] = tier.sources[..] { Some(source) } else { None };
     let fault =
-        |kind: FaultKind, id| faults::of_tier(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
+        |kind: FaultKind, id| faults::tier_fault(form, index, kind).map(|edit| form.button(kind.label(), id, edit));
     let service = |source: &usize| {
         html! {
             <>
@@ -29,7 +29,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
             <>{ for tier.groups.iter().take(CONTROLS_MAX).map(|index| group(form, *index, tier.groups.len() > 1)) }</>
             <>{ for tier.sources.iter().take(CONTROLS_MAX).map(service) }</>
             { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |policy| Edit::Policy(Input::SetBalance(policy))) }
-            <>{ for sole_source.map(|source| patience(form, source)) }</>
+            <>{ for sole_source.map(|source| timeout_and_retries(form, source)) }</>
             <div class="builder-verbs">{ for fault(FaultKind::Crash, "build-crash") }{ for fault(FaultKind::Slow(0.5), "build-slow") }</div>
             if let Some((title, lines)) = explain_load(system, index, scene.ui.lang) {
                 <p class="builder-note" data-testid="build-why">
@@ -68,7 +68,7 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
 }
 
 /// Renders the controls for the timeout and the retries of requests to the workload source `source`.
-/*>>timeout_and_retries*/ fn patience(form: Form, source: usize) -> Html {
+fn timeout_and_retries(form: Form, source: usize) -> Html {
     let shared = form.system.text("policies.client.timeout");
     let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };
     let path = format!("workload.{source}.timeout");
@@ -125,7 +125,9 @@ fn calls(form: Form, source: usize) -> Html {
         *index != source && other.service.is_some() && calls.iter().all(|call| call.class != other.class)
     });
     let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
-    choices.extend(others.map(|(_, callee)| (&*callee.class, &*callee.class, Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))))));
+    choices.extend(others.map(|(_, callee)| {
+        (&*callee.class, &*callee.class, Some(edit_calls(&|edited| edited.push(Call::to(&callee.class)))))
+    }));
     let holds_worker = system.holds_worker(source);
     let toggle_hold = Edit::Set(format!("workload.{source}.holds_worker"), (!holds_worker).to_string());
     html! {

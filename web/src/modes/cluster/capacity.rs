@@ -30,8 +30,10 @@ pub fn controls(cx: &ViewContext) -> Html {
 pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
     let max_count = fits.nodes.first().map_or(0, |node| node.count);
     let node = |node: &Group| meter(&node.name, node.count as f64, max_count as f64, node.count.to_string());
-    let stranded =
-        fits.stranded.iter().map(|group| cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes)));
+    let stranded = fits
+        .stranded
+        .iter()
+        .map(|group| cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes)));
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
@@ -59,8 +61,10 @@ pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
 pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
     let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for retained in &repack.kept {
-        let name =
-            retained.pod.as_ref().map_or_else(|| retained.node.clone(), |pod| format!("{} ({})", host(&retained.node), short_name(pod)));
+        let name = retained
+            .pod
+            .as_ref()
+            .map_or_else(|| retained.node.clone(), |pod| format!("{} ({})", host(&retained.node), short_name(pod)));
         nodes_by_cause.entry(cx.translated(&retained.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
@@ -93,7 +97,8 @@ pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
 
 fn usage(cx: &ViewContext) -> Html {
     let usage_meter = |usage: &Usage| {
-        let label = format!("{} / {}", amount(&usage.resource, usage.requested), amount(&usage.resource, usage.allocatable));
+        let label =
+            format!("{} / {}", amount(&usage.resource, usage.requested), amount(&usage.resource, usage.allocatable));
         meter(&usage.resource, usage.requested as f64, usage.allocatable as f64, label)
     };
     let usage = &cx.overview.usage;

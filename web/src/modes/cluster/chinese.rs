@@ -214,13 +214,21 @@ mod tests {
         let hinted = [Phrase::NoPod, Phrase::NoWorkload, Phrase::NoNode];
         for phrase in Phrase::ALL.iter().filter(|phrase| !hinted.contains(phrase)) {
             for placeholder in (0..8).map(|index| format!("{{{index}}}")) {
-                assert_eq!(template(*phrase).contains(&placeholder), phrase.english().contains(&placeholder), "{phrase:?} {placeholder}");
+                assert_eq!(
+                    template(*phrase).contains(&placeholder),
+                    phrase.english().contains(&placeholder),
+                    "{phrase:?} {placeholder}"
+                );
             }
         }
         for variant in Detail::ALL {
             assert_ne!(detail(*variant), variant.english());
             for placeholder in (0..8).map(|index| format!("{{{index}}}")) {
-                assert_eq!(detail(*variant).contains(&placeholder), variant.english().contains(&placeholder), "{variant:?} {placeholder}");
+                assert_eq!(
+                    detail(*variant).contains(&placeholder),
+                    variant.english().contains(&placeholder),
+                    "{variant:?} {placeholder}"
+                );
             }
         }
     }

@@ -20,7 +20,7 @@ pub fn tabs(cx: &ViewContext) -> Html {
         let (tab, id, label) = TABS[index];
         let is_current = tab == cx.choices.tab;
         let onkeydown = filter_callback(cx.choose, move |event: KeyboardEvent| {
-            let to = match FocusMove::of_key(&event.key())? {
+            let to = match FocusMove::from_key(&event.key())? {
                 FocusMove::Left => index + TABS.len() - 1,
                 FocusMove::Right => index + 1,
                 FocusMove::First => 0,

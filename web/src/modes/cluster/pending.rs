@@ -19,7 +19,11 @@ pub fn controls(cx: &ViewContext) -> Html {
     let chosen = &cx.choices.pod;
     let pending = cx.overview.pending.iter().map(|pending| match pending.alike.len() {
         0 => option(&pending.pod, &pending.pod, chosen),
-        similar_count => option(&pending.pod, &cx.scene.fill(Text::ClusterAlike, &[&pending.pod, &similar_count.to_string()]), chosen),
+        similar_count => option(
+            &pending.pod,
+            &cx.scene.fill(Text::ClusterAlike, &[&pending.pod, &similar_count.to_string()]),
+            chosen,
+        ),
     });
     let options = html! {
         <>
@@ -128,7 +132,7 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
     let marked = explanation.remedies.get(cx.choices.remedy).map_or(&explanation.node, |remedy| &remedy.node);
     let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
-        [node] => tail(host(node)),
+        [node] => abbreviate(host(node)),
         nodes => format!("×{}", nodes.len()),
     };
     // The bar ends in the upper half of the row whose filter rejects its nodes.
@@ -147,7 +151,7 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
 }
 
 /// Abbreviates a long node name to its last segment, where such names differ. The ellipsis keeps a number from reading as a count.
-/*>>abbreviate*/ fn tail(name: &str) -> String {
+fn abbreviate(name: &str) -> String {
     let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > SHORT_NAME_MAX);
     end.map_or_else(|| name.to_owned(), |(_, end)| format!("…{end}"))
 }
@@ -159,6 +163,6 @@ mod tests {
     #[test]
     fn abbreviation_keeps_the_distinguishing_suffix() {
         let names = ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
-        assert_eq!(names.map(|name| tail(host(name))), ["a1", "node-3", "…17", "…x7kq", "…17"]);
+        assert_eq!(names.map(|name| abbreviate(host(name))), ["a1", "node-3", "…17", "…x7kq", "…17"]);
     }
 }

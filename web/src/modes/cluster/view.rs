@@ -5,7 +5,7 @@
 use super::choices::{Choice, Choices, TABS, Tab};
 use super::parts::{ViewContext, format_refusal, short_name};
 use super::share::{self, Request};
-use super::{capacity, header, what_if, pending};
+use super::{capacity, header, pending, what_if};
 use crate::background::cluster::{Answer, Question};
 use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
@@ -38,7 +38,10 @@ pub enum Msg {
 }
 
 /// A cluster that the worker has read, with the user's selections in it.
-struct LoadedCluster { overview: Overview, choices: Choices }
+struct LoadedCluster {
+    overview: Overview,
+    choices: Choices,
+}
 
 enum State {
     Reading,
@@ -104,7 +107,8 @@ impl Component for View {
                 cx.link().send_future(async { Msg::Copied(is_copied.await) });
             }
             (Msg::Copied(is_copied), _) => {
-                self.status = scene.translate(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
+                self.status =
+                    scene.translate(if is_copied { Text::Copied } else { Text::EmbedDialogNotCopied }).to_owned();
             }
             (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
                 Ok(answer) => self.on_answer(cx, answer),
@@ -123,10 +127,13 @@ impl Component for View {
         let Props { scene, dump } = cx.props();
         let choose = cx.link().callback(Msg::Choose);
         let view_cx = match &self.state {
-            State::Read(cluster) => Some(ViewContext { scene, overview: &cluster.overview, choices: &cluster.choices, choose: &choose }),
+            State::Read(cluster) => {
+                Some(ViewContext { scene, overview: &cluster.overview, choices: &cluster.choices, choose: &choose })
+            }
             _ => None,
         };
-        let notes = view_cx.iter().flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
+        let notes =
+            view_cx.iter().flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
         let failed = |detail: String| {
             html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
         };
@@ -220,12 +227,16 @@ impl View {
             Tab::Repack => html! {},
         };
         let (subject, headline, body): (Html, Html, Html) = match answer {
-            Some(Answer::Why(explanation)) => {
-                (about(&explanation.pod, view_cx.paragraph(&explanation.about)), view_cx.translated(&explanation.cause).into(), pending::body(view_cx, explanation))
+            Some(Answer::Why(explanation)) => (
+                pod_summary(&explanation.pod, view_cx.paragraph(&explanation.about)),
+                view_cx.translated(&explanation.cause).into(),
+                pending::body(view_cx, explanation),
+            ),
+            Some(Answer::WhatIf(what_if)) => {
+                (html! {}, lines(view_cx, &what_if.summary), what_if::body(view_cx, what_if))
             }
-            Some(Answer::WhatIf(what_if)) => (html! {}, lines(view_cx, &what_if.summary), what_if::body(view_cx, what_if)),
             Some(Answer::Fits(fits)) => (
-                about(&fits.pod, fits.requests.join(", ")),
+                pod_summary(&fits.pod, fits.requests.join(", ")),
                 view_cx.translated(&fits.summary).into(),
                 capacity::fits(view_cx, fits),
             ),
@@ -235,7 +246,8 @@ impl View {
                 capacity::repack(view_cx, repack),
             ),
             Some(Answer::Refused(refusal)) => {
-                let problem = html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
+                let problem =
+                    html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
                 (html! {}, view_cx.translate(Text::ClusterNoAnswer).into(), problem)
             }
             _ if question.is_none() => (html! {}, view_cx.translate(Text::ClusterNonePending).into(), html! {}),
@@ -258,7 +270,7 @@ impl View {
     }
 }
 
-/*>>pod_summary*/ fn about(pod: &str, status: String) -> Html {
+fn pod_summary(pod: &str, status: String) -> Html {
     html! { <><strong>{ short_name(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
 }
 

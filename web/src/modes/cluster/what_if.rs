@@ -23,7 +23,9 @@ pub fn controls(cx: &ViewContext) -> Html {
     })];
     if choices.change_kind == ChangeKind::Scale {
         let workloads = cx.workloads(&choices.workload).into_iter().collect();
-        controls.push(cx.chooser("cluster-workload", Text::ClusterWorkload, workloads, |workload| Some(Choice::Workload(workload))));
+        controls.push(cx.chooser("cluster-workload", Text::ClusterWorkload, workloads, |workload| {
+            Some(Choice::Workload(workload))
+        }));
         controls.push(replicas(cx));
     } else {
         controls.push(cx.chooser("cluster-nodes", Text::ClusterWhich, targets(cx), |nodes| Some(Choice::Nodes(nodes))));
@@ -51,7 +53,12 @@ fn targets(cx: &ViewContext) -> Html {
 }
 
 fn replicas(cx: &ViewContext) -> Html {
-    let current = cx.overview.workloads.iter().find(|workload| workload.name == cx.choices.workload).map_or(0, |workload| workload.count);
+    let current = cx
+        .overview
+        .workloads
+        .iter()
+        .find(|workload| workload.name == cx.choices.workload)
+        .map_or(0, |workload| workload.count);
     let value = cx.choices.replicas.map_or(current.saturating_mul(2), |replicas| replicas as usize);
     let onchange = filter_callback(cx.choose, |event: Event| {
         Some(Choice::Replicas(event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()))
@@ -92,18 +99,14 @@ fn setback(cx: &ViewContext, setback: &Setback) -> Html {
         SetbackKind::Pending => Text::ClusterStaysPending,
         SetbackKind::Lost => Text::ClusterLost,
     };
-    cx.card(
-        "kube-setback",
-        cx.translate(title).to_owned(),
-        cx.translated(&setback.cause),
-        listed(&setback.pods),
-    )
+    cx.card("kube-setback", cx.translate(title).to_owned(), cx.translated(&setback.cause), listed(&setback.pods))
 }
 
 /// Renders the number of ready pods as a step chart between its minimum and maximum, with a dashed line at the initial value.
 fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
     let [(_, first), .., (settled, last)] = result.ready[..] else { return html! {} };
-    let (min, max) = result.ready.iter().fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
+    let (min, max) =
+        result.ready.iter().fold((first, first), |(low, high), (_, ready)| (low.min(*ready), high.max(*ready)));
     let end = result.seconds.max(settled).max(1);
     let y = |ready: usize| 100.0 * (max - ready) as f64 / (max - min).max(1) as f64;
     let points = result.ready.iter().step_by(result.ready.len().div_ceil(POINTS_MAX)).chain(result.ready.last());

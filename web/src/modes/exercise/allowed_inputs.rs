@@ -121,7 +121,7 @@ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, 
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
             let halves =
-                actions::action("halves").map(|action| ActionContext::of(&scene.frame, &scene.ui).command(action));
+                actions::action("halves").map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
             return halves.unwrap_or_else(|| Err(String::new()));
         }
     };
@@ -174,8 +174,11 @@ impl Component for PolicyForm {
             _ => &view.place_policy,
         };
         let policy = self.chosen.as_ref().map_or(active_policy, |(view, _)| view).clone();
-        let pending_input =
-            self.chosen.as_ref().filter(|(view, _)| *starts_over || view != active_policy).map(|(_, input)| input.clone());
+        let pending_input = self
+            .chosen
+            .as_ref()
+            .filter(|(view, _)| *starts_over || view != active_policy)
+            .map(|(_, input)| input.clone());
         let disabled = pending_input.is_none();
         let onclick = pending_input.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
         html! {
@@ -195,7 +198,8 @@ mod tests {
     #[test]
     fn every_allowed_input_has_a_control_and_a_label() {
         for name in INPUTS {
-            let has_control = node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
+            let has_control =
+                node_input(name).is_some() || family(name).is_some() || ["heal", "partition"].contains(&name);
             assert!(has_control, "{name}");
             assert!(label(name).is_some(), "{name}");
         }

@@ -12,7 +12,7 @@ pub struct Prediction {
     answer: Option<(usize, Time)>,
     guess: Option<usize>,
     /// Whether the run has reached the time of the answer. Rewinding does not reset the flag.
-    /*>>is_revealed*/ is_seen: bool,
+    is_revealed: bool,
 }
 
 impl Component for Prediction {
@@ -22,11 +22,11 @@ impl Component for Prediction {
 
     fn create(cx: &Context<Self>) -> Self {
         let answer = cx.props().ui.exercise.as_ref().and_then(|exercise| exercise.assignment.answer());
-        Self { answer, guess: None, is_seen: false }
+        Self { answer, guess: None, is_revealed: false }
     }
 
     fn update(&mut self, cx: &Context<Self>, guess: usize) -> bool {
-        let is_open = self.guess.is_none() && !self.is_seen;
+        let is_open = self.guess.is_none() && !self.is_revealed;
         if is_open {
             self.guess = Some(guess);
             cx.props().send(Command::Play(true));
@@ -39,10 +39,10 @@ impl Component for Prediction {
         if scene.frame.run_id != old.frame.run_id {
             *self = Self::create(cx);
         }
-        if let Some((_, at)) = self.answer.filter(|(_, at)| !self.is_seen && *at <= scene.frame.view.now)
+        if let Some((_, at)) = self.answer.filter(|(_, at)| !self.is_revealed && *at <= scene.frame.view.now)
             && scene.frame.session().inputs().is_empty()
         {
-            self.is_seen = true;
+            self.is_revealed = true;
             if scene.frame.playing {
                 scene.send(Command::Play(false));
                 scene.send(Command::Seek(at));
@@ -58,33 +58,35 @@ impl Component for Prediction {
         let tag = scene.ui.lang.tag();
         let choices = file.choices.iter().enumerate().map(|(index, choice)| {
             let is_chosen = self.guess == Some(index);
-            let is_closed = !is_chosen && (self.guess.is_some() || self.is_seen);
+            let is_closed = !is_chosen && (self.guess.is_some() || self.is_revealed);
             html! {
                 <button class={classes!("plain", if is_chosen { "main" } else { "boxed" })} data-testid={format!("guess-{index}")}
-                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.said(tag) }</button>
+                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(tag) }</button>
             }
         });
         let verdict =
             self.guess.map(|guess| scene.translate(if guess == correct { Text::GuessRight } else { Text::GuessWrong }));
-        let answer =
-            file.choices.get(correct).map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.said(tag)]));
+        let answer = file
+            .choices
+            .get(correct)
+            .map(|choice| scene.fill(Text::GuessAnswer, &[&format_time(at), choice.description(tag)]));
         html! {
             <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
                 <header>
                     <h2>{ scene.translate(Text::GuessTitle) }</h2>
                     <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
                 </header>
-                <p>{ file.task.say(tag) }</p>
+                <p>{ file.task.translate(tag) }</p>
                 <div class="deeds">
                     <div class="verbs">{ for choices }</div>
                     <div role="status">
-                        if self.is_seen {
+                        if self.is_revealed {
                             <p data-testid="guess-answer"><strong>{ verdict.unwrap_or_default() }</strong>{ " " }{ answer.unwrap_or_default() }</p>
                         } else if !exercise.inputs.is_empty() {
                             <p class="bad">{ scene.translate(Text::GuessChanged) }</p>
                         }
                     </div>
-                    if self.guess.is_some() && !self.is_seen {
+                    if self.guess.is_some() && !self.is_revealed {
                         <button class="plain boxed" data-testid="guess-skip" onclick={scene.on(Command::Seek(at))}>{ scene.translate(Text::GuessSkip) }</button>
                     }
                 </div>

@@ -1,6 +1,6 @@
 //! Gantt charts for the job table: one with a row for each job and its waiting times, and one with all jobs in a single strip.
 
-use super::{format_time, names, rule_of};
+use super::{format_time, names, setting_summary};
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
 use crate::widgets::glossary::term;
@@ -22,7 +22,7 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    /*>>ending_at*/ pub fn to(end: Time) -> Self {
+    pub fn ending_at(end: Time) -> Self {
         Self { end: end.max(Time(1)) }
     }
 
@@ -92,7 +92,7 @@ pub(super) fn chart(
 ) -> Html {
     let [name, full_name] = names(method);
     let schedule = &solution.schedule;
-    let rule = rule_of(scene.ui.lang, method, &set.settings);
+    let rule = setting_summary(scene.ui.lang, method, &set.settings);
     let row = |(index, times): (usize, &Times)| {
         let job = &set.jobs[index];
         let late = job.deadline.is_some_and(|deadline| times.end > deadline);
@@ -144,7 +144,8 @@ fn bars(scene: &Scene, set: &JobSet, row_indices: &[usize], solution: &Solution,
     let colour = Colour::class(row_indices[index] as u16);
     let axis = *axis;
     let lang = scene.ui.lang;
-    let all_bars = solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
+    let all_bars =
+        solution.schedule.bars.iter().map(|bar| (bar, false)).chain(solution.io.iter().map(|bar| (bar, true)));
     let mut runs: Vec<_> =
         all_bars.filter(|(bar, _)| bar.job == index).map(|(bar, is_io)| (bar.start, bar.end, is_io)).collect();
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
@@ -178,7 +179,8 @@ fn bars(scene: &Scene, set: &JobSet, row_indices: &[usize], solution: &Solution,
 
 /// Draws all jobs in one strip, labelled with the times at which bars begin and end.
 pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
-    let run = |bar: &Bar| ((bar.start, bar.end), Colour::class(row_indices[bar.job] as u16), set.jobs[bar.job].name.clone());
+    let run =
+        |bar: &Bar| ((bar.start, bar.end), Colour::class(row_indices[bar.job] as u16), set.jobs[bar.job].name.clone());
     let runs = schedule.bars.iter().map(run).collect::<Vec<_>>();
     let axis = *axis;
     drawing(None, Some(46.0), move |svg, area| {

@@ -22,7 +22,7 @@ pub(super) fn label(column: Column) -> Text {
 }
 
 fn id(row_index: usize, column: Column) -> String {
-    format!("job-{row_index}-{}", column.place())
+    format!("job-{row_index}-{}", column.index())
 }
 
 /// Renders the editable table, with an empty row at its end for the next job.
@@ -31,7 +31,8 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
     let cell = |row_index: usize, column: Column, text: &str| {
-        let error = faults.iter().find(|(row, other, _)| (*row, *other) == (row_index, column)).map(|(.., fault)| *fault);
+        let error =
+            faults.iter().find(|(row, other, _)| (*row, *other) == (row_index, column)).map(|(.., fault)| *fault);
         let error_message = error.map(|error| fault(scene.ui.lang, error));
         let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(row_index + 1).to_string()]);
         let placeholder = (column == Column::Name).then(|| format!("P{}", row_index + 1));
@@ -40,7 +41,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             Some(Command::Jobs(JobsRequest::Type(row_index, column, text)))
         });
         html! {
-            <td key={column.place()} class={classes!(error_message.map(|_| "bad"))}>
+            <td key={column.index()} class={classes!(error_message.map(|_| "bad"))}>
                 <input type="text" id={id(row_index, column)} data-testid={id(row_index, column)} autocomplete="off" spellcheck="false"
                     inputmode={if [Column::Name, Column::Burst].contains(&column) { "text" } else { "decimal" }} {placeholder} aria-label={name}
                     aria-invalid={error_message.is_some().to_string()} title={error_message} value={text.to_owned()} {oninput}
@@ -53,7 +54,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
         let remove = scene.fill(Text::JobsRemove, &[&(row_index + 1).to_string()]);
         html! {
             <tr key={row_index}>
-                { for Column::ALL.map(|column| cell(row_index, column, &row[column.place()])) }
+                { for Column::ALL.map(|column| cell(row_index, column, &row[column.index()])) }
                 <td class="jobs-go">
                     if row_index < jobs.rows.len() {
                         <button class="plain square" title={remove.clone()} aria-label={remove} data-testid={format!("job-{row_index}-remove")}
@@ -69,9 +70,9 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
     });
     html! {
         <>
-            <table class="jobs-grid" data-io={jobs.rows.iter().any(|row| row[Column::Burst.place()].contains(['(', '（'])).then_some("")}>
+            <table class="jobs-grid" data-io={jobs.rows.iter().any(|row| row[Column::Burst.index()].contains(['(', '（'])).then_some("")}>
                 <thead><tr>
-                    { for Column::ALL.map(|column| html! { <th key={column.place()} scope="col">{ scene.translate(label(column)) }</th> }) }
+                    { for Column::ALL.map(|column| html! { <th key={column.index()} scope="col">{ scene.translate(label(column)) }</th> }) }
                     <td></td>
                 </tr></thead>
                 <tbody>{ for (0..rows).map(row) }</tbody>

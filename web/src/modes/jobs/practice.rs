@@ -22,7 +22,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
     let Practice { seed, has_io, .. } = *practice;
     let choose = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
-        Method::of_key(&key).map(JobsRequest::Choose).map(Command::Jobs)
+        Method::from_key(&key).map(JobsRequest::Choose).map(Command::Jobs)
     });
     let option = |method: Method| {
         html! { <option value={method.key()} selected={method == jobs.method}>{ scene.translate(names(method)[0]) }</option> }
@@ -46,7 +46,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
                 { settings::settings(scene, jobs, &set, &[jobs.method]) }
             </div>
             if let Some(slots) = &practice.slots {
-                { board(scene, &set, jobs, practice, slots) }
+                { answer_form(scene, &set, jobs, practice, slots) }
             } else {
                 <p class="jobs-none" role="status">{ scene.translate(Text::PracticeTooMany) }</p>
             }
@@ -56,20 +56,20 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
 
 /// Renders the job table, without its empty columns.
 fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
-    let is_used = |column: &Column| jobs.rows.iter().any(|row| !row[column.place()].is_empty());
+    let is_used = |column: &Column| jobs.rows.iter().any(|row| !row[column.index()].is_empty());
     let columns = || Column::ALL.into_iter().filter(is_used);
     html! {
         <table class="practice-table" data-testid="practice-table">
             <caption>{ scene.fill(Text::PracticeTable, &[&seed.to_string()]) }</caption>
             <thead><tr>{ for columns().map(|column| html! { <th scope="col">{ scene.translate(grid::label(column)) }</th> }) }</tr></thead>
             <tbody>
-                { for jobs.rows.iter().map(|row| html! { <tr>{ for columns().map(|column| html! { <td>{ &row[column.place()] }</td> }) }</tr> }) }
+                { for jobs.rows.iter().map(|row| html! { <tr>{ for columns().map(|column| html! { <td>{ &row[column.index()] }</td> }) }</tr> }) }
             </tbody>
         </table>
     }
 }
 
-/*>>answer_form*/ fn board(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
+fn answer_form(scene: &Scene, set: &JobSet, jobs: &JobTable, practice: &Practice, slots: &Slots) -> Html {
     let method = jobs.method;
     let last = slots.jobs.len() - 1;
     let cursor = practice.cursor;
@@ -108,7 +108,8 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     let button = |id: &'static str, class: &'static str, label: Text, request| {
         html! { <button {class} data-testid={id} onclick={scene.on(command(request))}>{ scene.translate(label) }</button> }
     };
-    let [check_class, next_class] = if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
+    let [check_class, next_class] =
+        if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
     html! {
         <div class="jobs-found practice">
             <p><strong>{ scene.translate(names(method)[0]) }</strong>{ " · " }{ scene.translate(Text::PracticeTask) }</p>
@@ -143,8 +144,15 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
 }
 
 /// Explains the slot at time `at`: which job runs, why the student's job does not, the ready queue, and the scheduling rule.
-fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, correct: Option<usize>, answered: Option<usize>) -> Html {
-    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::of(set, method, at) else { return html! {} };
+fn explanation(
+    scene: &Scene,
+    set: &JobSet,
+    method: Method,
+    at: Time,
+    correct: Option<usize>,
+    answered: Option<usize>,
+) -> Html {
+    let Some(QueueSnapshot { running, ready, in_io }) = QueueSnapshot::new(set, method, at) else { return html! {} };
     let name = |job: usize| set.jobs[job].name.as_str();
     let time = number(at.0);
     let [measure, rule] = rule_texts(set, method);
@@ -159,16 +167,17 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, correct: O
         (None, Some((job, _))) => scene.fill(Text::PracticeSwitches, &[&time, name(*job)]),
         (_, None) => scene.fill(Text::PracticeNoneRuns, &[&time]),
     };
-    let not_ready_text = answered.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
-        let reason = if set.jobs[job].arrival > at {
-            Text::PracticeNotArrived
-        } else if in_io.contains(&job) {
-            Text::PracticeInIo
-        } else {
-            Text::PracticeDone
-        };
-        scene.fill(reason, &[name(job)])
-    });
+    let not_ready_text =
+        answered.filter(|job| !running.iter().chain(&ready).any(|(other, _)| other == job)).map(|job| {
+            let reason = if set.jobs[job].arrival > at {
+                Text::PracticeNotArrived
+            } else if in_io.contains(&job) {
+                Text::PracticeInIo
+            } else {
+                Text::PracticeDone
+            };
+            scene.fill(reason, &[name(job)])
+        });
     let queue = if ready.is_empty() {
         scene.translate(Text::QueueEmpty).to_owned()
     } else {
@@ -185,7 +194,9 @@ fn explanation(scene: &Scene, set: &JobSet, method: Method, at: Time, correct: O
 
 /// Returns the name of the value by which `method` ranks jobs, followed by the description of its rule.
 fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
-    let by_burst = |whole_job_label| if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole_job_label };
+    let by_burst = |whole_job_label| {
+        if set.settings.next_burst && set.has_io() { Text::PracticeNextBurst } else { whole_job_label }
+    };
     match method.discipline() {
         _ if method == Method::Hrrn => [Text::MeasureResponseRatio, Text::PracticeRuleHrrn],
         _ if method == Method::Feedback && set.settings.preempted_to_back => {

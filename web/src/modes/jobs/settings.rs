@@ -10,7 +10,7 @@ use yew::{Event, Html, InputEvent, TargetCast, html};
 
 /// Renders the settings that affect the jobs in `set` under any of `methods`.
 pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
-    let has = |discipline| methods.contains(&Method::Of(discipline)) && discipline.suits(&set.jobs);
+    let has = |discipline| methods.contains(&Method::Basic(discipline)) && discipline.suits(&set.jobs);
     let settings = &jobs.settings;
     let has_feedback = methods.contains(&Method::Feedback);
     html! {

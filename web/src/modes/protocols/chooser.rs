@@ -44,8 +44,12 @@ impl Component for Chooser {
         match (toggle, self.chosen.iter().position(|control| control.key() == key)) {
             (Toggle::Protocol(_), Some(index)) => drop(self.chosen.remove(index)),
             (Toggle::Protocol(_), None) => self.chosen.extend(ControlPolicy::new(key)),
-            (Toggle::Mistake(_, rule), Some(index)) => self.chosen[index] = with_mistake(self.chosen[index].clone(), rule),
-            (Toggle::Mistake(_, rule), None) => self.chosen.extend(ControlPolicy::new(key).map(|control| with_mistake(control, rule))),
+            (Toggle::Mistake(_, rule), Some(index)) => {
+                self.chosen[index] = with_mistake(self.chosen[index].clone(), rule)
+            }
+            (Toggle::Mistake(_, rule), None) => {
+                self.chosen.extend(ControlPolicy::new(key).map(|control| with_mistake(control, rule)))
+            }
         }
         true
     }
@@ -56,7 +60,7 @@ impl Component for Chooser {
         let lang = scene.ui.lang;
         let chosen = self.chosen.clone();
         let run = scene.emit.reform(move |_| {
-            let scenario = frame.session().scenario().under(&chosen);
+            let scenario = frame.session().scenario().with_protocols(&chosen);
             let scenario = Scenario { title: title(&chosen, lang), ..scenario };
             Command::Begin(Box::new(frame.session().config().with_scenario(scenario)), None)
         });
@@ -65,7 +69,7 @@ impl Component for Chooser {
             <Modal scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
                 <Stylesheet text={super::STYLESHEET} />
                 <p>{ scene.translate(Text::ProtocolsHint) }</p>
-                <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
+                <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.protocol_row(cx, entry)) }</ul>
                 <footer>
                     <button class="plain main" data-testid="run-protocols" disabled={!(1..=LANES_MAX).contains(&count)} onclick={run}>
                         { lang.count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
@@ -76,7 +80,7 @@ impl Component for Chooser {
 }
 
 impl Chooser {
-    /*>>protocol_row*/ fn line(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
+    fn protocol_row(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
         let scene = cx.props();
         let key = entry.key;
         let rules = profile(entry.key)?.mistakes;

@@ -74,7 +74,7 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
 /// Renders the last entries of a node's log as a table cell.
 pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html {
     let Some(node) = node else { return html! { <td></td> } };
-    let vocabulary = Vocabulary::of(&lane.view, lang);
+    let vocabulary = Vocabulary::from_view(&lane.view, lang);
     let entry = |entry: &EntryView| {
         let uncommitted_class = (entry.index > node.replica.commit_index).then_some("open");
         html! {

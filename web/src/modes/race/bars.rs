@@ -12,11 +12,11 @@ use switchyard_picture::race::LaneState;
 use yew::Html;
 
 /// The height of a row in pixels, while all rows fit.
-/*>>ROW_HEIGHT*/ const ROW: u32 = 26;
+const ROW_HEIGHT: u32 = 26;
 /// Maximum total height of the rows in pixels, indexed by the number of lanes minus 2.
-/*>>TOTAL_HEIGHT_MAX*/ const ROWS_MAX: [u32; 5] = [160, 112, 88, 72, 64];
+const TOTAL_HEIGHT_MAX: [u32; 5] = [160, 112, 88, 72, 64];
 /// The height of the queue's chart, with the gap above it.
-/*>>QUEUE_CHART_HEIGHT*/ const QUEUE: f64 = 28.0;
+const QUEUE_CHART_HEIGHT: f64 = 28.0;
 
 /// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a single run.
 pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
@@ -24,7 +24,8 @@ pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
 }
 
 pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
-    let height = f64::from((lane_count(&axes.rows) * ROW).min(ROWS_MAX[axes.lanes.saturating_sub(2).min(4)]));
+    let height =
+        f64::from((lane_count(&axes.rows) * ROW_HEIGHT).min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]));
     let SharedAxes { window, now, queue_max, .. } = *axes;
     let spans = running(lane, window);
     let rows = axes.rows.clone();
@@ -35,7 +36,7 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
         fill: Some(Style::fill(Colour::Soft).fill_opacity(0.45)),
         ..Series::stepped("", waiting, Style::default())
     };
-    drawing(None, Some(height + QUEUE), move |svg, area| {
+    drawing(None, Some(height + QUEUE_CHART_HEIGHT), move |svg, area| {
         let (upper, lower) = area.split_top(height, 4.0);
         for y in [upper.bottom(), lower.bottom()] {
             svg.line([0.0, y, area.width, y], Style::line(Colour::Line, 1.0));

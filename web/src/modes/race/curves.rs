@@ -8,7 +8,7 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::{LineChart, Series};
 use switchyard_picture::numbers::{format_percent, format_seconds, format_trimmed};
-use switchyard_picture::race::letter;
+use switchyard_picture::race::lane_letter;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, classes, html};
@@ -29,8 +29,8 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     let loads = curves.shortfalls(lane);
     let (first, _) = loads.first()?;
     let max = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
-    let message =
-        scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)]);
+    let message = scene
+        .fill(Text::SweepUndone, &[&lane_letter(lane).to_string(), &format_percent(max), &format_trimmed(*first, 4)]);
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 
@@ -47,7 +47,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
     let curves = curves.clone();
     let [title, x_name] = [title(measure), Text::LoadAxis].map(|text| scene.translate(text));
     let drawing = drawing(Some(format!("{title}: {}", sentences.join(" "))), None, move |svg, area| {
-        let names: Vec<_> = (0..curves.lanes.len()).map(|lane| letter(lane).to_string()).collect();
+        let names: Vec<_> = (0..curves.lanes.len()).map(|lane| lane_letter(lane).to_string()).collect();
         let series: Vec<_> = names.iter().enumerate().map(|(lane, name)| line(&curves, measure, lane, name)).collect();
         let top = axis_max(series.iter().flat_map(|series| &series.points).map(|(_, mean)| *mean).fold(0.0, f64::max));
         // Span the whole planned range of loads, so that the axis stays fixed while results arrive.
@@ -64,7 +64,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
             if crossing.clear {
                 let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
                 let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
-                svg.haloed(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
+                svg.haloed_text(at, TextStyle::new(12.0, Colour::Text).bold().end(), Colour::Ground, &text);
             }
         }
     });
@@ -100,13 +100,14 @@ fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measu
 fn axis_max(max: f64) -> f64 {
     let unit = ticks::axis_max(max) / 10.0;
     let factors = [1.0, 1.2, 1.6, 2.0, 2.4, 3.0, 4.0, 5.0, 6.0, 8.0];
-    let candidates = factors.into_iter().map(|factor| factor * unit / 10.0).chain(factors.into_iter().map(|factor| factor * unit));
+    let candidates =
+        factors.into_iter().map(|factor| factor * unit / 10.0).chain(factors.into_iter().map(|factor| factor * unit));
     candidates.into_iter().find(|top| *top >= max && *top > 0.0).unwrap_or(unit * 10.0)
 }
 
 /// Returns sentences that describe which lane is best at which loads.
 fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
-    let name = |lane: usize| letter(lane).to_string();
+    let name = |lane: usize| lane_letter(lane).to_string();
     if crossings.is_empty() {
         let winner = curves.clear_winners(measure).into_iter().flatten().next();
         return match (winner.map(name), curves.are_clear(measure)) {
@@ -140,7 +141,7 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
             <thead>
                 <tr><th scope="col" rowspan="2">{ "ρ" }</th>
                     { for MEASURES.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(measure)) }</th> }) }</tr>
-                <tr>{ for MEASURES.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ letter(lane) }</span></th> }) }</tr>
+                <tr>{ for MEASURES.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>
                 { for curves.points.iter().enumerate().map(|(point_index, point)| html! {

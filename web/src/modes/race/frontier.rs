@@ -5,7 +5,7 @@ use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::race::{Work, frontier_without};
 use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
-use switchyard_picture::race::{LaneState, letter};
+use switchyard_picture::race::{LaneState, lane_letter};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -26,8 +26,9 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
     let is_on_frontier = frontier_without(shortfalls, &points);
     let [cost_range, p99_range] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
-    let position =
-        |[cost, p99]: [f64; 2]| [format_decimal(share(cost, cost_range), 2), format_decimal(100.0 - share(p99, p99_range), 2)];
+    let position = |[cost, p99]: [f64; 2]| {
+        [format_decimal(share(cost, cost_range), 2), format_decimal(100.0 - share(p99, p99_range), 2)]
+    };
     let winners = || (0..lanes.len()).filter(|index| is_on_frontier[*index]);
     // Sort by cost. Insertion sort is enough for at most six lanes.
     let mut steps: Vec<[f64; 2]> = Vec::new();
@@ -43,7 +44,7 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
     let dot = |(index, point): (usize, &Option<[f64; 2]>)| {
         let [x, y] = position((*point)?);
         let class = classes!(letter_class(index), (!is_on_frontier[index]).then_some("beaten"));
-        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(index) }</span> })
+        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ lane_letter(index) }</span> })
     };
     let verdict = if !steps.is_empty() {
         Text::VerdictFrontier
@@ -56,7 +57,7 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
         <>
             <Stylesheet text={STYLESHEET} />
             <p class="verdict" data-testid="race-verdict">
-                { for winners().map(|index| html! { <span class={letter_class(index)}>{ letter(index) }</span> }) }
+                { for winners().map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }) }
                 { scene.translate(verdict) }
             </p>
             // The chart is hidden from screen readers, because the lanes' metrics hold the same data.

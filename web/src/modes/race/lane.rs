@@ -15,7 +15,7 @@ use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::{format_decimal, format_time};
-use switchyard_picture::race::{LaneChoice, LaneState, letter};
+use switchyard_picture::race::{LaneChoice, LaneState, lane_letter};
 use switchyard_picture::script::{halt_sentence, scripted_role};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::policy::name_of;
@@ -38,15 +38,15 @@ pub(super) fn head(scene: &Scene, index: usize, choices: &[LaneChoice], is_remov
     let chooser = |family: PolicyFamily, policy: PolicyView| {
         html! { <Chooser {family} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
     };
-    let name = scene.fill(Text::LaneName, &[&letter(index).to_string()]);
-    let remove = scene.fill(Text::RemoveLane, &[&letter(index).to_string()]);
+    let name = scene.fill(Text::LaneName, &[&lane_letter(index).to_string()]);
+    let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
     // A selector only lists the user's script while it is selected, so offer a button that restores it.
     let role = scripted_role(scene.frame.session().scenario());
     let lacks_script = role.is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
-            { chooser(PolicyFamily::Queue, PolicyView::of(&policies.queue)) }
-            { chooser(PolicyFamily::Balance, PolicyView::of(&policies.balance)) }
+            { chooser(PolicyFamily::Queue, PolicyView::from_policy(&policies.queue)) }
+            { chooser(PolicyFamily::Balance, PolicyView::from_policy(&policies.balance)) }
             <label class="field">
                 <span>{ scene.translate(Text::BindingChoice) }</span>
                 <select data-testid={format!("{prefix}binding")} onchange={binding}>
@@ -55,14 +55,14 @@ pub(super) fn head(scene: &Scene, index: usize, choices: &[LaneChoice], is_remov
                 </select>
             </label>
             <details class="params"><summary>{ scene.translate(Text::More) }</summary>
-                if late { { chooser(PolicyFamily::Place, PolicyView::of(&policies.place)) } }
-                { chooser(PolicyFamily::Predict, PolicyView::of(&policies.predict)) }
+                if late { { chooser(PolicyFamily::Place, PolicyView::from_policy(&policies.place)) } }
+                { chooser(PolicyFamily::Predict, PolicyView::from_policy(&policies.predict)) }
             </details>
         </>
     };
     html! {
         <div class="racer-head" role="group" aria-label={name}>
-            <span class={letter_class(index)} aria-hidden="true">{ letter(index) }</span>
+            <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
             if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
@@ -92,7 +92,7 @@ pub(super) fn letter_class(index: usize) -> String {
 pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneState, axes: &SharedAxes) -> Html {
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
-    let label = scene.fill(Text::LaneChart, &[&letter(index).to_string(), &counts[0], &counts[1], &counts[2]]);
+    let label = scene.fill(Text::LaneChart, &[&lane_letter(index).to_string(), &counts[0], &counts[1], &counts[2]]);
     let at = |at: Time| left_style(axes.window.percent(at));
     let onclick = {
         let emit = scene.emit.clone();
@@ -138,7 +138,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
         return html! { <p class="parted soft">{ scene.translate(Text::FirstLane) }</p> };
     }
     let Some(difference) = lane.first_difference else {
-        return html! { <p class="parted soft" data-testid={format!("parted-{index}")}>{ scene.translate(Text::NotParted) }</p> };
+        return html! { <p class="parted soft" data-testid={format!("parted-{index}")}>{ scene.translate(Text::NotDiverged) }</p> };
     };
     let describe = |lane: &LaneState, step: Move| {
         let text = match step.doing {
@@ -150,14 +150,14 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
     let in_this_lane = difference.there.map(|step| describe(lane, step));
     let in_first_lane = difference.here.map(|step| describe(first, step));
     let message = match (&in_this_lane, &in_first_lane) {
-        (Some(in_this_lane), Some(in_first_lane)) => scene.fill(Text::PartedBoth, &[in_this_lane, in_first_lane]),
-        (Some(in_this_lane), None) => scene.fill(Text::PartedHere, &[in_this_lane]),
-        (None, in_first_lane) => scene.fill(Text::PartedThere, &[in_first_lane.as_deref().unwrap_or_default()]),
+        (Some(in_this_lane), Some(in_first_lane)) => scene.fill(Text::DivergedBoth, &[in_this_lane, in_first_lane]),
+        (Some(in_this_lane), None) => scene.fill(Text::DivergedInThisLane, &[in_this_lane]),
+        (None, in_first_lane) => scene.fill(Text::DivergedInFirstLane, &[in_first_lane.as_deref().unwrap_or_default()]),
     };
     html! {
         <p class="parted" data-testid={format!("parted-{index}")}>
-            <button class="link" onclick={scene.on(Command::Seek(difference.at))} title={scene.translate(Text::PartedHint)}>
-                { scene.fill(Text::PartedAt, &[&format_time(difference.at)]) }</button>
+            <button class="link" onclick={scene.on(Command::Seek(difference.at))} title={scene.translate(Text::DivergedHint)}>
+                { scene.fill(Text::DivergedAt, &[&format_time(difference.at)]) }</button>
             <span>{ message }</span>
         </p>
     }
@@ -168,9 +168,12 @@ fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> St
     let others = if index == 0 { &choices[1..] } else { &choices[..1] };
     let differing =
         choices[index].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
-    let format_override = |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
-    let mut names: Vec<_> =
-        differing.map(|input| name_of(scene.ui.lang, &input)).chain(choices[index].overrides.iter().map(format_override)).collect();
+    let format_override =
+        |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
+    let mut names: Vec<_> = differing
+        .map(|input| name_of(scene.ui.lang, &input))
+        .chain(choices[index].overrides.iter().map(format_override))
+        .collect();
     let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
     names.extend(has_autoscaler_script.then(|| scene.translate(Text::ScriptYours).to_owned()));
     if names.is_empty() { scene.translate(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }

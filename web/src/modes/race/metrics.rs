@@ -5,7 +5,7 @@ use crate::state::Scene;
 use crate::widgets::glossary::term;
 use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
-use switchyard_picture::race::{LaneState, letter};
+use switchyard_picture::race::{LaneState, lane_letter};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::{
     BATCH, DEFAULT_METRICS, DISKS, ELASTIC, RESILIENCE, TURNAROUND_MEAN_KEY, format_value,
@@ -49,15 +49,19 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Wor
     let build_row = |(key, label): (&'static str, Text)| {
         let definition = FIGURES.iter().find(|metric| metric.key == key);
         let value = |lane: &LaneState| match definition {
-            Some(definition) => definition.of(&lane.view.metrics, &lane.view.tally),
+            Some(definition) => definition.value(&lane.view.metrics, &lane.view.tally),
             None => Some((lane.view.tally.waiting + lane.view.tally.submitting) as f64),
         };
         let values: Vec<_> = lanes.iter().map(value).collect();
-        let (unit, better) = definition.map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
-        let estimates: Vec<_> = values.iter().map(|value| Estimate::of(value.as_slice())).collect();
-        let best = definition.map_or_else(|| race::best(better, &values), |definition| definition.best(&estimates, shortfalls));
-        let disqualified =
-            shortfalls.iter().map(|shortfall| definition.is_some_and(|definition| definition.bars(*shortfall))).collect();
+        let (unit, better) =
+            definition.map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
+        let estimates: Vec<_> = values.iter().map(|value| Estimate::from_values(value.as_slice())).collect();
+        let best = definition
+            .map_or_else(|| race::best(better, &values), |definition| definition.best(&estimates, shortfalls));
+        let disqualified = shortfalls
+            .iter()
+            .map(|shortfall| definition.is_some_and(|definition| definition.disqualifies(*shortfall)))
+            .collect();
         let label = if reserves && key == "utilisation" { Text::ReservedShort } else { label };
         MetricRow { key, label, unit, better, values, best, disqualified }
     };
@@ -98,7 +102,8 @@ fn has_deadlines(scene: &Scene) -> bool {
 
 /// Renders the metrics of the lane at `index`.
 pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> Html {
-    let has_long_labels = table.iter().any(|row| ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix)));
+    let has_long_labels =
+        table.iter().any(|row| ["batch_", "elastic_", "disks_"].iter().any(|prefix| row.key.starts_with(prefix)));
     html! {
         <dl class={classes!("racer-figures", has_long_labels.then_some("wordy"))}>
             { for table.iter().map(|row| {
@@ -112,7 +117,7 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
                             { row.values.get(index).copied().flatten().map_or("–".to_owned(), |value| format_value(row.unit, value)) }
                             if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                             if is_disqualified { <span class="unseen">{ scene.translate(Text::Barred) }</span> }
-                            if let Some(change) = change(row, index) { <small>{ change }</small> }
+                            if let Some(change) = relative_change(row, index) { <small>{ change }</small> }
                         </dd>
                     </div>
                 }
@@ -123,7 +128,7 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
 
 impl MetricRow {
     /// Returns the index and value of each lane that is not disqualified.
-    /*>>eligible_values*/ fn rivals(&self) -> impl Iterator<Item = (usize, f64)> {
+    fn eligible_values(&self) -> impl Iterator<Item = (usize, f64)> {
         self.values
             .iter()
             .enumerate()
@@ -132,8 +137,12 @@ impl MetricRow {
 
     /// Returns the winning value and all values that are no better. A disqualified lane's better value is excluded.
     fn ranked(&self) -> impl Iterator<Item = f64> {
-        let best = self.rivals().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
-        self.values.iter().flatten().copied().filter(move |value| best.is_some_and(|best| !self.better.than(*value, best)))
+        let best = self.eligible_values().find(|(index, _)| self.best[*index]).map(|(_, value)| value);
+        self.values
+            .iter()
+            .flatten()
+            .copied()
+            .filter(move |value| best.is_some_and(|best| !self.better.than(*value, best)))
     }
 
     /// Returns whether the winning value is strictly better than some other value.
@@ -142,8 +151,8 @@ impl MetricRow {
     }
 }
 
-/*>>lane_badges*/ fn letters(indices: impl Iterator<Item = usize>) -> Html {
-    indices.map(|index| html! { <span class={letter_class(index)}>{ letter(index) }</span> }).collect()
+fn lane_badges(indices: impl Iterator<Item = usize>) -> Html {
+    indices.map(|index| html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }).collect()
 }
 
 /// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all lanes finish it.
@@ -157,7 +166,7 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html>
         _ => Text::VerdictUndoneTie,
     };
     Some(
-        html! { <>{ letters(winners()) }{ scene.fill(text, &[&letter(worst_lane).to_string(), &format_percent(share)]) }</> },
+        html! { <>{ lane_badges(winners()) }{ scene.fill(text, &[&lane_letter(worst_lane).to_string(), &format_percent(share)]) }</> },
     )
 }
 
@@ -168,14 +177,13 @@ fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]
     let decides = |row: &MetricRow| row.is_decided() && has_sound_winner(row);
     let decided = |(key, text)| Some((table.iter().find(|row| row.key == key && decides(row))?, text));
     let (row, text) = VERDICTS.into_iter().find_map(decided)?;
-    let [min, max] =
-        [f64::min, f64::max].map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
+    let [min, max] = [f64::min, f64::max].map(|pick| format_value(row.unit, row.ranked().reduce(pick).unwrap_or(0.0)));
     let winners = (0..row.best.len()).filter(|index| is_ahead(row, *index));
-    Some(html! { <>{ letters(winners) }{ scene.fill(text, &[&min, &max]) }</> })
+    Some(html! { <>{ lane_badges(winners) }{ scene.fill(text, &[&min, &max]) }</> })
 }
 
 /// Formats the lane's value relative to the first lane's, as a percentage or, if large, as a factor.
-/*>>relative_change*/ fn change(row: &MetricRow, index: usize) -> Option<String> {
+fn relative_change(row: &MetricRow, index: usize) -> Option<String> {
     let first = (*row.values.first()?)?;
     let value = row.values[index]?;
     if index == 0 || first == 0.0 {
@@ -200,13 +208,14 @@ pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<W
 }
 
 fn mean_verdict(scene: &Scene, mean: &MetricRow) -> Option<Html> {
-    let winners = || mean.rivals().filter(|(index, _)| mean.best[*index]);
+    let winners = || mean.eligible_values().filter(|(index, _)| mean.best[*index]);
     let (_, best_mean) = winners().next()?;
-    let (worst_lane, worst_mean) = mean.rivals().filter(|(index, _)| !mean.best[*index]).max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let (worst_lane, worst_mean) =
+        mean.eligible_values().filter(|(index, _)| !mean.best[*index]).max_by(|a, b| a.1.total_cmp(&b.1))?;
     let reduction = format_percent(1.0 - best_mean / worst_mean);
     let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
     Some(html! {
-        <>{ letters(winners().map(|(index, _)| index)) }
-            { scene.fill(text, &[&format_seconds(best_mean), &reduction, &letter(worst_lane).to_string(), &format_seconds(worst_mean)]) }</>
+        <>{ lane_badges(winners().map(|(index, _)| index)) }
+            { scene.fill(text, &[&format_seconds(best_mean), &reduction, &lane_letter(worst_lane).to_string(), &format_seconds(worst_mean)]) }</>
     })
 }

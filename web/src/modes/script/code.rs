@@ -54,7 +54,7 @@ pub struct CodeField {
     replaced: Option<Rc<str>>,
     pause: Option<Timeout>,
     /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just tabbing through the page.
-    /*>>tab_indents*/ takes_tab: Rc<std::cell::Cell<bool>>,
+    tab_indents: Rc<std::cell::Cell<bool>>,
 }
 
 impl Component for CodeField {
@@ -69,7 +69,7 @@ impl Component for CodeField {
             has_stale_area: true,
             replaced: None,
             pause: None,
-            takes_tab: Rc::default(),
+            tab_indents: Rc::default(),
         }
     }
 
@@ -111,12 +111,12 @@ impl Component for CodeField {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { fault, lang, .. } = cx.props();
         let link = cx.link();
-        let tab_indents = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.tab_indents);
         let onblur = link.callback(move |_| {
             tab_indents.set(false);
             Msg::Pause
         });
-        let tab_indents = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.tab_indents);
         html! {
             <div class="code">
                 <div class="code-sheet">
@@ -148,7 +148,7 @@ impl Component for CodeField {
 impl CodeField {
     fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let area = self.area.clone();
-        let tab_indents = Rc::clone(&self.takes_tab);
+        let tab_indents = Rc::clone(&self.tab_indents);
         let can_restore = self.replaced.is_some();
         cx.link().batch_callback(move |event: KeyboardEvent| {
             if can_restore && (event.ctrl_key() || event.meta_key()) && event.key() == "z" {
@@ -168,8 +168,9 @@ impl CodeField {
             }
             tab_indents.set(true);
             let text = area.value();
-            let [from, to] = [area.selection_start(), area.selection_end()].map(|position| position.ok().flatten().unwrap_or(0));
-            let edit = edit::of_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
+            let [from, to] =
+                [area.selection_start(), area.selection_end()].map(|position| position.ok().flatten().unwrap_or(0));
+            let edit = edit::edit_for_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
             event.prevent_default();
             apply(&area, &edit);
             Some(Msg::Input)
@@ -193,7 +194,8 @@ impl CodeField {
     fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
         let Props { lang, stopped, .. } = cx.props();
         let message = fault_sentence(*lang, fault);
-        let message = stopped.map_or_else(|| message.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]));
+        let message =
+            stopped.map_or_else(|| message.clone(), |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]));
         html! {
             <div class="code-fault">
                 <p data-testid="script-fault">{ message }</p>

@@ -38,7 +38,7 @@ pub enum Msg {
 #[derive(Default)]
 pub struct Tests {
     /// The test results for the running script. Empty until the tests have run.
-    /*>>results*/ judged: Vec<Judged>,
+    results: Vec<Judged>,
     running: Option<(Judge, Judging)>,
     timer: Option<Timeout>,
 }
@@ -67,7 +67,7 @@ impl Component for Tests {
         let (judge, judging) =
             self.running.get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
         let Some(judged) = judge.advance(judging, STEPS) else { return false };
-        *self = Self { judged, ..Self::default() };
+        *self = Self { results: judged, ..Self::default() };
         if self.is_solved() {
             scene.send(Command::Script(ScriptRequest::Solved));
         }
@@ -77,7 +77,7 @@ impl Component for Tests {
     fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
         let is_new = cx.props().script != old.script || cx.props().exercise != old.exercise;
         if is_new {
-            self.judged.clear();
+            self.results.clear();
             self.running = None;
         }
         is_new || cx.props().scene.ui.lang != old.scene.ui.lang
@@ -100,7 +100,7 @@ impl Component for Tests {
                     <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
                         onclick={cx.link().callback(|_| Msg::RunTests)}>{ scene.translate(label) }</button>
                 </header>
-                <ol class="goals">{ for file.tests.iter().enumerate().map(|(index, test)| line(scene, test, self.judged.get(index))) }</ol>
+                <ol class="goals">{ for file.tests.iter().enumerate().map(|(index, test)| test_row(scene, test, self.results.get(index))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
                 { crate::modes::exercise::hints(scene, &file.hints) }
             </section>
@@ -110,14 +110,14 @@ impl Component for Tests {
 
 impl Tests {
     fn is_solved(&self) -> bool {
-        !self.judged.is_empty() && self.judged.iter().all(|judged| judged.passed)
+        !self.results.is_empty() && self.results.iter().all(|judged| judged.passed)
     }
 
     fn result(&self, scene: &Scene, script: &Script) -> Html {
         if !self.is_solved() {
-            let [passed, total] =
-                [self.judged.iter().filter(|result| result.passed).count(), self.judged.len()].map(|count| count.to_string());
-            return html! { if !self.judged.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &total]) }</p> } };
+            let [passed, total] = [self.results.iter().filter(|result| result.passed).count(), self.results.len()]
+                .map(|count| count.to_string());
+            return html! { if !self.results.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &total]) }</p> } };
         }
         let emit = scene.emit.clone();
         let source = script.source().to_owned();
@@ -127,9 +127,9 @@ impl Tests {
             let emit = emit.clone();
             spawn_local(async move {
                 emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
-                    Text::QuoteCopied
+                    Text::EmbedDialogCopied
                 } else {
-                    Text::QuoteNotCopied
+                    Text::EmbedDialogNotCopied
                 })));
             });
         };
@@ -143,13 +143,13 @@ impl Tests {
     }
 }
 
-/*>>test_row*/ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
+fn test_row(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
     let (class, status_label) = match judged.map(|judged| judged.passed) {
         None => ("open", Text::GoalOpen),
         Some(true) => ("reached", Text::GoalReached),
         Some(false) => ("missed", Text::GoalMissed),
     };
-    let description = test.said(scene.ui.lang.tag());
+    let description = test.description(scene.ui.lang.tag());
     html! {
         <li {class} data-testid="goal" data-mark={class}>
             <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ description }
@@ -166,7 +166,9 @@ impl Tests {
 
 /// Renders the button that restores the exercise's starter code.
 pub fn start_over_button(scene: &Scene) -> Html {
-    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) else { return html! {} };
+    let Some(coding) = scene.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) else {
+        return html! {};
+    };
     let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
     html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::TaskAgain) }</button> }
 }

@@ -53,8 +53,9 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
         let value = values.iter().find(|(candidate, _)| *candidate == name.name).map(|(_, value)| value.clone());
         row(name.name, name_help(scene.ui.lang, &name), value)
     });
-    let declared =
-        sliders.iter().map(|slider| row(&slider.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(slider.value, 4))));
+    let declared = sliders
+        .iter()
+        .map(|slider| row(&slider.name, scene.translate(Text::ScriptSlider), Some(format_trimmed(slider.value, 4))));
     let optional = role.functions().iter().filter_map(|(name, arguments)| {
         let help = OPTIONAL.iter().find(|(candidate, _)| candidate == name)?.1;
         Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))

@@ -38,7 +38,7 @@ impl Component for Comparison {
     }
 
     fn update(&mut self, cx: &Context<Self>, (): ()) -> bool {
-        self.work(cx);
+        self.run_slice(cx);
         self.timer.is_none()
     }
 
@@ -71,10 +71,10 @@ impl Comparison {
         let Props { scene, role } = cx.props();
         let config = scene.frame.session().to_config();
         self.rivals = config.scenario.policies.script(*role).map(|_| Rivals::new(&config, *role, self.rivals.as_ref()));
-        self.work(cx);
+        self.run_slice(cx);
     }
 
-    /*>>run_slice*/ fn work(&mut self, cx: &Context<Self>) {
+    fn run_slice(&mut self, cx: &Context<Self>) {
         let start_ms = browser::now_ms();
         let link = cx.link().clone();
         let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - start_ms > SLICE_MS));
@@ -104,7 +104,7 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
             }
         };
         html! {
-            <tr class={classes!((row.author == ScheduleAuthor::Own).then_some("own"))}>
+            <tr class={classes!((row.author == ScheduleAuthor::UserScript).then_some("own"))}>
                 <th scope="row">{ row.author.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
                 if let Some(end) = end { <td class="rival-order">{ strip(bars(row), end) }</td> }
                 { for measures(rivals.role).iter().enumerate().map(cell) }

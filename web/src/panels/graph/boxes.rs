@@ -11,9 +11,9 @@ use yew::{Html, KeyboardEvent, classes, html};
 /// Sizes for a horizontal layout of boxes with task and node names.
 const NAMED: Sizes = Sizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
-/*>>NAMED_VERTICAL*/ const BELOW: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
+const NAMED_VERTICAL: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
 /// Sizes for small boxes without names.
-/*>>UNNAMED*/ const BARE: Sizes = Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
+const UNNAMED: Sizes = Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
 /// Factor by which a layout with names may overflow more than one without names and still be preferred.
 const NAMED_GROWTH_MAX: f64 = 2.2;
 /// Maximum displayed length of a task name, in characters.
@@ -32,15 +32,16 @@ pub(super) struct Boxes {
 
 impl Boxes {
     /// Returns the candidate layout that best fits the available space.
-    /*>>new*/ pub fn of(vertices: &[VertexView], items: &[Item], narrow: bool) -> Self {
+    pub fn new(vertices: &[VertexView], items: &[Item], narrow: bool) -> Self {
         let (width, height) = available_size(narrow);
         let layout = |(sizes, named): (Sizes, bool)| {
-            let layers = Layers::of(items, sizes);
+            let layers = Layers::new(items, sizes);
             let overflow = f64::from(layers.width) / f64::from(width);
             let overflow = overflow.max(f64::from(layers.height) / f64::from(height)).max(1.0);
             (if named { overflow } else { overflow * NAMED_GROWTH_MAX }, layers, sizes.cell, named)
         };
-        let candidates = [(NAMED, true), (BELOW, true), (BARE, false), (Sizes { is_vertical: true, ..BARE }, false)];
+        let candidates =
+            [(NAMED, true), (NAMED_VERTICAL, true), (UNNAMED, false), (Sizes { is_vertical: true, ..UNNAMED }, false)];
         let best = candidates.into_iter().map(layout).min_by(|a, b| a.0.total_cmp(&b.0));
         let (_, layers, cell, named) = best.expect("there are four ways");
         let mut path: Vec<usize> = (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
@@ -65,8 +66,9 @@ impl Boxes {
     /// Renders, as one SVG path, the edges that match both flags: on the critical path, and dependency satisfied.
     fn edges(&self, props: &Props, (critical, is_satisfied): (bool, bool)) -> Html {
         let lines = self.layers.lines().zip(&self.critical);
-        let matching =
-            lines.filter(|(line, is_critical)| **is_critical == critical && (props.marks[line.from].state == State::Done) == is_satisfied);
+        let matching = lines.filter(|(line, is_critical)| {
+            **is_critical == critical && (props.marks[line.from].state == State::Done) == is_satisfied
+        });
         let data: String = matching.map(|(line, _)| line.path.as_str()).collect();
         html! {
             <path class={classes!("tie", is_satisfied.then_some("met"), critical.then_some("way"))} d={data} aria-hidden="true" />
@@ -94,15 +96,15 @@ impl Boxes {
         html! {
             <g key={index} id={vertex_id(index)} {class} role="button" tabindex={if index == tab_stop { "0" } else { "-1" }}
                 aria-label={label.clone()} aria-pressed={chosen.to_string()} data-testid={format!("vertex-{}", vertex.name)}
-                data-state={state} transform={format!("translate({x} {y})")} onclick={select} onkeydown={self.keys(props, index)}>
+                data-state={state} transform={format!("translate({x} {y})")} onclick={select} onkeydown={self.key_handler(props, index)}>
                 <title aria-hidden="true">{ label }</title>
                 <rect class="back" width={self.cell.0.to_string()} height={self.cell.1.to_string()} rx="6" />
-                { self.inside(props, index, mark) }
+                { self.box_contents(props, index, mark) }
             </g>
         }
     }
 
-    /*>>box_contents*/ fn inside(&self, props: &Props, index: usize, mark: &VertexMark) -> Html {
+    fn box_contents(&self, props: &Props, index: usize, mark: &VertexMark) -> Html {
         let (_, symbol, _) = mark.state.appearance();
         let (width, height) = self.cell;
         if !self.named {
@@ -113,7 +115,7 @@ impl Boxes {
             <>
                 <text class="tick" x="13" y={baseline.clone()} aria-hidden="true">{ symbol }</text>
                 <text class="name" x="24" y={baseline.clone()}>{ truncate_middle(&props.model.vertices[index].name, TASK_NAME_MAX) }</text>{ " " }
-                if let Some(node) = props.node(mark).filter(|_| width > BELOW.cell.0) {
+                if let Some(node) = props.node(mark).filter(|_| width > NAMED_VERTICAL.cell.0) {
                     <text class="node" x={(width - 8).to_string()} y={baseline}>{ truncate_middle(node, NODE_NAME_MAX) }</text>
                 }
             </>
@@ -121,7 +123,7 @@ impl Boxes {
     }
 
     /// Returns the key handler of a vertex: arrow keys focus a neighbour, and Enter or Space selects the task.
-    /*>>key_handler*/ fn keys(&self, props: &Props, index: usize) -> impl Fn(KeyboardEvent) + use<> {
+    fn key_handler(&self, props: &Props, index: usize) -> impl Fn(KeyboardEvent) + use<> {
         let props = props.clone();
         let [left, right, up, down] = self.layers.neighbours(index);
         move |event: KeyboardEvent| {
@@ -156,15 +158,15 @@ mod tests {
     use switchyard::world::World;
 
     /// Returns the vertices and the layout for a YAML list of tasks.
-    /*>>lay_out*/ fn drawn(tasks: &str, narrow: bool) -> (Vec<VertexView>, Boxes) {
+    fn lay_out(tasks: &str, narrow: bool) -> (Vec<VertexView>, Boxes) {
         let text = format!("version: 1\nnodes: [{{}}]\nworkload: [{{tasks: [{tasks}]}}]\n");
         let vertices = World::new(&Scenario::parse(&text).unwrap()).unwrap().graph();
         let item = |vertex: &VertexView| Item {
             layer: vertex.level as usize,
-            needs: vertex.after.iter().map(|index| *index as usize).collect(),
+            dependencies: vertex.after.iter().map(|index| *index as usize).collect(),
         };
         let items: Vec<Item> = vertices.iter().map(item).collect();
-        let boxes = Boxes::of(&vertices, &items, narrow);
+        let boxes = Boxes::new(&vertices, &items, narrow);
         (vertices, boxes)
     }
 
@@ -178,19 +180,19 @@ mod tests {
 
     #[test]
     fn layout_orientation_depends_on_graph_shape_and_window_width() {
-        let (_, chain) = drawn("{name: a, work: 1s}, {name: b, work: 1s, after: [a]}", false);
+        let (_, chain) = lay_out("{name: a, work: 1s}, {name: b, work: 1s, after: [a]}", false);
         assert!(chain.named);
         assert!(chain.layers.width > chain.layers.height);
-        let (_, fan_of_40) = drawn(&fan(40), false);
+        let (_, fan_of_40) = lay_out(&fan(40), false);
         assert!(!fan_of_40.named);
         assert!(fan_of_40.layers.width > 4 * fan_of_40.layers.height);
-        let (_, on_a_phone) = drawn(&fan(40), true);
+        let (_, on_a_phone) = lay_out(&fan(40), true);
         assert!(on_a_phone.layers.height > on_a_phone.layers.width);
     }
 
     #[test]
     fn only_steps_of_the_critical_path_are_marked() {
-        let (vertices, boxes) = drawn(
+        let (vertices, boxes) = lay_out(
             "{name: a, work: 1s}, {name: b, work: 2s, after: [a]}, {name: c, work: 1s, after: [a, b]}, {name: d, work: 1s, after: [a]}",
             false,
         );

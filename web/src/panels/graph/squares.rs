@@ -41,7 +41,7 @@ struct Cell {
 }
 
 impl Squares {
-    /*>>new*/ pub fn of(vertices: &[VertexView], narrow: bool) -> Self {
+    pub fn new(vertices: &[VertexView], narrow: bool) -> Self {
         let side = match vertices.len() {
             ..=700 => 12,
             701..=2_000 => 9,
@@ -126,7 +126,7 @@ impl Squares {
     /// Returns the vertex that `cell` displays: a running task, or else the least advanced.
     fn shown_task(&self, cell: &Cell, marks: &[VertexMark]) -> usize {
         let vertices = &self.order[cell.range.clone()];
-        let running = vertices.iter().find(|index| marks[**index].state == State::Runs);
+        let running = vertices.iter().find(|index| marks[**index].state == State::Running);
         *running.or_else(|| vertices.iter().min_by_key(|index| marks[**index].state)).unwrap_or(&0)
     }
 
@@ -145,7 +145,7 @@ impl Squares {
 
 /// Lists the running tasks as buttons, for keyboard and screen reader users.
 fn running(props: &Props) -> Html {
-    let running_tasks = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Runs);
+    let running_tasks = || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Running);
     let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
     let button = |(index, mark): (usize, &VertexMark)| {
         let task = mark.task?;
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn levels_are_separated_and_hit_testing_finds_each_square() {
-        let squares = Squares::of(&vertices(&[1, 0, 1, 2]), false);
+        let squares = Squares::new(&vertices(&[1, 0, 1, 2]), false);
         assert_eq!(squares.order.as_slice(), &[1, 0, 2, 3][..]);
         assert_eq!(squares.cells.len(), 4);
         let at = |cell: usize| (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0);
@@ -200,17 +200,17 @@ mod tests {
 
     #[test]
     fn many_tasks_share_squares_and_the_one_that_runs_is_shown() {
-        let many = Squares::of(&vertices(&[0; 12_000]), false);
+        let many = Squares::new(&vertices(&[0; 12_000]), false);
         assert!(many.cells.len() <= SQUARES_MAX);
         assert_eq!(many.cells.iter().map(|cell| cell.range.len()).sum::<usize>(), 12_000);
         let mut states = [State::Done; 12_000];
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 0);
         states[1] = State::Held;
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 1);
-        states[2] = State::Runs;
+        states[2] = State::Running;
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 2);
         let deep: Vec<u32> = (0..9_000).collect();
-        assert!(Squares::of(&vertices(&deep), false).cells.len() <= 9_000);
-        assert!(Squares::of(&[], false).cells.is_empty());
+        assert!(Squares::new(&vertices(&deep), false).cells.len() <= 9_000);
+        assert!(Squares::new(&[], false).cells.is_empty());
     }
 }

@@ -9,9 +9,9 @@ use web_sys::HtmlCanvasElement;
 use yew::Context;
 
 /// Maximum distance in pixels at which the pointer hits an event's dot.
-/*>>DOT_HIT_DISTANCE*/ const NEAR_DOT: f64 = 8.0;
+const DOT_HIT_DISTANCE: f64 = 8.0;
 /// Maximum distance in pixels at which the pointer hits a message's line.
-/*>>LINE_HIT_DISTANCE*/ const NEAR_LINE: f64 = 5.0;
+const LINE_HIT_DISTANCE: f64 = 5.0;
 
 /// The destination of an arrow key press.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub enum ArrowTarget {
 
 impl ArrowTarget {
     /// Returns the destination for a key name, or `None` if it is not an arrow key.
-    /*>>from_key*/ pub fn of_key(key: &str) -> Option<Self> {
+    pub fn from_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Back,
             "ArrowRight" => Self::Forward,
@@ -42,20 +42,20 @@ impl ArrowTarget {
 impl SpaceTime {
     /// Returns the event under the pointer. A hit on a message's line yields the event at the nearer end.
     pub(super) fn event_at(&self, cx: &Context<Self>, x: f64, y: f64) -> Option<Seq> {
-        let canvas = Canvas::of(&self.canvas.cast::<HtmlCanvasElement>()?)?;
+        let canvas = Canvas::from_element(&self.canvas.cast::<HtmlCanvasElement>()?)?;
         let session = cx.props().frame.session();
         let window = self.window(session.now());
         let dots = self.marks.dots.iter().map(|dot| {
             let dx = canvas.x(&window, dot.at) - x;
             let dy = canvas.y(&self.rows, dot.row) - y;
-            ((dx * dx + dy * dy).sqrt() / NEAR_DOT, dot.seq)
+            ((dx * dx + dy * dy).sqrt() / DOT_HIT_DISTANCE, dot.seq)
         });
         let lines = self.marks.lines.iter().map(|line| {
             let from = (canvas.x(&window, line.times.0), canvas.y(&self.rows, line.rows.0));
             let to = (canvas.x(&window, line.times.1), canvas.y(&self.rows, line.rows.1));
             let (distance, fraction) = distance((x, y), from, to);
             let seq = line.end.filter(|_| fraction > 0.5).unwrap_or(line.sent);
-            (distance / NEAR_LINE, seq)
+            (distance / LINE_HIT_DISTANCE, seq)
         });
         let hits = dots.chain(lines).filter(|(distance, _)| *distance <= 1.0);
         hits.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, seq)| seq)
@@ -76,9 +76,9 @@ impl SpaceTime {
         let trace = session.trace();
         let current = trace.get(self.target.as_ref()?.seq)?;
         let (first, end) = self.marks.range;
-        let row = self.rows.of_site(current.site)?;
+        let row = self.rows.index_of(current.site)?;
         let shown = || trace.since(first).take((end.0 - first.0) as usize);
-        let in_row = |event: &&Event, target_row: usize| self.rows.of_site(event.site) == Some(target_row);
+        let in_row = |event: &&Event, target_row: usize| self.rows.index_of(event.site) == Some(target_row);
         let nearest = |target_row: usize| {
             let others = shown().filter(|event| in_row(event, target_row));
             others.min_by_key(|event| (event.at.0.abs_diff(current.at.0), Reverse(event.seq))).map(|event| event.seq)

@@ -17,8 +17,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// The height of the time axis, in pixels.
-/*>>AXIS_HEIGHT*/ pub const AXIS: f64 = 18.0;
-/*>>FULL_CIRCLE*/ const TURN: f64 = std::f64::consts::TAU;
+pub const AXIS_HEIGHT: f64 = 18.0;
+const FULL_CIRCLE: f64 = std::f64::consts::TAU;
 
 /// The data needed to paint one frame of the diagram.
 pub struct Picture<'a> {
@@ -37,7 +37,7 @@ pub struct Picture<'a> {
     /// The row of the selected participant.
     pub row: Option<usize>,
     /// The selected event.
-    /*>>selected_event*/ pub picked: Option<Seq>,
+    pub selected_event: Option<Seq>,
     /// The causal past and future of the hovered or focused event.
     pub cone: Option<&'a Cone>,
     /// The hovered or focused event, followed by its chain of causes.
@@ -56,7 +56,7 @@ type Style<'a> = (&'a str, u8, u8, bool);
 
 impl Canvas {
     /// Wraps `element`, scaling its resolution to the device pixel ratio (at most 3).
-    /*>>from_element*/ pub fn of(element: &HtmlCanvasElement) -> Option<Self> {
+    pub fn from_element(element: &HtmlCanvasElement) -> Option<Self> {
         let width = f64::from(element.client_width());
         let height = f64::from(element.client_height());
         let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
@@ -73,12 +73,12 @@ impl Canvas {
 
     /// Returns the height of one lane.
     pub fn lane_height(&self, rows: &Rows) -> f64 {
-        (self.height - AXIS) / rows.owners.len().max(1) as f64
+        (self.height - AXIS_HEIGHT) / rows.owners.len().max(1) as f64
     }
 
     /// Returns the y coordinate of the centre of lane `row`.
     pub fn y(&self, rows: &Rows, row: usize) -> f64 {
-        AXIS + self.lane_height(rows) * (row as f64 + 0.5)
+        AXIS_HEIGHT + self.lane_height(rows) * (row as f64 + 0.5)
     }
 
     /// Returns the x coordinate of time `at`.
@@ -116,7 +116,7 @@ impl Canvas {
         let lane_height = self.lane_height(picture.rows);
         if let Some(row) = picture.row {
             self.fill(&colours.accent, 0.09);
-            context.fill_rect(0.0, AXIS + row as f64 * lane_height, self.width, lane_height);
+            context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, self.width, lane_height);
         }
         let labels = ticks::time_ticks(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
         context.begin_path();
@@ -127,7 +127,7 @@ impl Canvas {
         }
         for (at, _) in &labels {
             let x = self.x(&picture.window, *at).round() + 0.5;
-            context.move_to(x, AXIS);
+            context.move_to(x, AXIS_HEIGHT);
             context.line_to(x, self.height);
         }
         self.stroke((&colours.line, 4, 100, false));
@@ -138,7 +138,7 @@ impl Canvas {
         for (at, label) in &labels {
             let x = self.x(&picture.window, *at).min(self.width - 18.0).max(18.0);
             // If drawing a label fails, its grid line is still shown.
-            let _ = context.fill_text(label, x, AXIS / 2.0);
+            let _ = context.fill_text(label, x, AXIS_HEIGHT / 2.0);
         }
     }
 
@@ -153,7 +153,9 @@ impl Canvas {
         }
         let lane_height = self.lane_height(picture.rows);
         let y = self.y(picture.rows, interval.row);
-        let bar = |fraction: f64| context.fill_rect(left, y - lane_height * fraction / 2.0, (right - left).max(1.0), lane_height * fraction);
+        let bar = |fraction: f64| {
+            context.fill_rect(left, y - lane_height * fraction / 2.0, (right - left).max(1.0), lane_height * fraction)
+        };
         match interval.state {
             LaneState::Role(term, Role::Leader) => {
                 self.fill(colours.term(term - 1), 0.34);
@@ -189,21 +191,21 @@ impl Canvas {
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
         let at = |seq: &Seq| picture.trace.get(*seq).map(|event| event.at);
-        for (row, at) in cone.past.iter().filter_map(|(site, seq)| Some((picture.rows.of_site(*site)?, at(seq)?))) {
+        for (row, at) in cone.past.iter().filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?))) {
             past.entry(row).and_modify(|last: &mut Time| *last = at.max(*last)).or_insert(at);
         }
-        for (row, at) in cone.future.iter().filter_map(|(site, seq)| Some((picture.rows.of_site(*site)?, at(seq)?))) {
+        for (row, at) in cone.future.iter().filter_map(|(site, seq)| Some((picture.rows.index_of(*site)?, at(seq)?))) {
             future.entry(row).and_modify(|first: &mut Time| *first = at.min(*first)).or_insert(at);
         }
         self.fill(&colours.accent, 0.15);
         for (row, at) in past {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(0.0, AXIS + row as f64 * lane_height, x, lane_height);
+            self.context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, x, lane_height);
         }
         self.fill(colours.class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
-            self.context.fill_rect(x, AXIS + row as f64 * lane_height, self.width - x, lane_height);
+            self.context.fill_rect(x, AXIS_HEIGHT + row as f64 * lane_height, self.width - x, lane_height);
         }
     }
 
@@ -222,11 +224,12 @@ impl Canvas {
             self.stroke(style);
         }
         let cross_radius = 3.4;
-        self.path(
-            crosses
-                .iter()
-                .flat_map(|(x, y)| [(x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius), (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius)]),
-        );
+        self.path(crosses.iter().flat_map(|(x, y)| {
+            [
+                (x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius),
+                (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius),
+            ]
+        }));
         self.stroke((&colours.bad, 8, 100, false));
     }
 
@@ -290,7 +293,7 @@ impl Canvas {
         let disc = |radius: f64| {
             context.begin_path();
             // `arc` cannot fail for a positive radius.
-            let _ = context.arc(x, y, radius, 0.0, TURN);
+            let _ = context.arc(x, y, radius, 0.0, FULL_CIRCLE);
             context.fill();
         };
         let opacity = if faded { 0.22 } else { 1.0 };
@@ -318,7 +321,10 @@ impl Canvas {
             }
             Weight::Fault => {
                 let cross_radius = 4.5;
-                self.path([(x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius), (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius)]);
+                self.path([
+                    (x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius),
+                    (x - cross_radius, y + cross_radius, x + cross_radius, y - cross_radius),
+                ]);
                 self.stroke((&colours.bad, 11, (opacity * 100.0) as u8, false));
             }
             Weight::Recovery => {
@@ -331,20 +337,20 @@ impl Canvas {
     /// Dims the area after the current time and draws a vertical line at that time.
     fn playhead(&self, colours: &Colours, picture: &Picture) {
         let x = self.x(&picture.window, picture.now);
-        let height = self.height - AXIS;
+        let height = self.height - AXIS_HEIGHT;
         if x < self.width {
             self.fill(&colours.panel, 0.55);
-            self.context.fill_rect(x, AXIS, self.width - x, height);
+            self.context.fill_rect(x, AXIS_HEIGHT, self.width - x, height);
         }
         self.fill(&colours.accent, 1.0);
-        self.context.fill_rect(x - 1.0, AXIS, 2.0, height);
+        self.context.fill_rect(x - 1.0, AXIS_HEIGHT, 2.0, height);
     }
 
     /// Paints the chain of causes as connected rings, and circles the highlighted and selected events.
     fn cause_chain(&self, colours: &Colours, picture: &Picture) {
         let position = |seq: Seq| {
             let event = picture.trace.get(seq)?;
-            Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.of_site(event.site)?)))
+            Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.index_of(event.site)?)))
         };
         let points: Vec<_> = picture.chain.iter().filter_map(|seq| position(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));
@@ -352,14 +358,14 @@ impl Canvas {
         let ring = |(x, y): (f64, f64), radius: f64, style: Style| {
             self.context.begin_path();
             // `arc` cannot fail for a positive radius.
-            let _ = self.context.arc(x, y, radius, 0.0, TURN);
+            let _ = self.context.arc(x, y, radius, 0.0, FULL_CIRCLE);
             self.stroke(style);
         };
         points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&colours.text, 6, 85, false)));
         if let Some(point) = picture.cone.and_then(|cone| position(cone.of)) {
             ring(point, 6.0, (&colours.text, 8, 100, false));
         }
-        if let Some(point) = picture.picked.and_then(position) {
+        if let Some(point) = picture.selected_event.and_then(position) {
             ring(point, 7.0, (&colours.accent, 9, 100, false));
         }
     }

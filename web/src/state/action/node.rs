@@ -12,7 +12,7 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
 pub(super) fn on_worker(context: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
-    let worker = selected(context)?;
+    let worker = selected_worker(context)?;
     allowed_command(context, input(worker.name.clone()))
 }
 
@@ -42,7 +42,8 @@ pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
         return allowed_command(context, Input::Isolate(selected_site(context)?));
     }
     let isolated = selected_replica(context)?;
-    let others = context.frame.view.control.iter().filter(|node| node.id != isolated.id).map(|node| node.name.clone()).collect();
+    let others =
+        context.frame.view.control.iter().filter(|node| node.id != isolated.id).map(|node| node.name.clone()).collect();
     allowed_command(context, Input::Partition(vec![vec![isolated.name.clone()], others]))
 }
 
@@ -61,7 +62,7 @@ pub(super) fn selected_site(context: &ActionContext) -> Result<String, String> {
     match context.selected {
         Selected::Gateway => Ok(GATEWAY.to_owned()),
         Selected::Replica(_) => selected_replica(context).map(|node| node.name.clone()),
-        _ => selected(context).map(|worker| worker.name.clone()),
+        _ => selected_worker(context).map(|worker| worker.name.clone()),
     }
 }
 
@@ -78,7 +79,10 @@ pub(super) fn partition_halves(context: &ActionContext) -> Result<Command, Strin
 pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
     let leader = context.frame.leader().ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
     // Protocols that run side by side each have their own leader, so use the `LEADER` alias.
-    allowed_command(context, Input::Crash(if context.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned()))
+    allowed_command(
+        context,
+        Input::Crash(if context.frame.protocol_frames.is_empty() { &leader.name } else { LEADER }.to_owned()),
+    )
 }
 
 pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a ControlView, String> {
@@ -93,7 +97,7 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
 pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
     let slow = match context.selected {
         Selected::Replica(_) => Slow::control(selected_replica(context)?.name.clone(), Duration::from_millis(20)),
-        _ => Slow::worker(selected(context)?.name.clone(), 0.5),
+        _ => Slow::worker(selected_worker(context)?.name.clone(), 0.5),
     };
     allowed_command(context, Input::Slow(slow))
 }
@@ -102,14 +106,14 @@ pub(super) fn full_speed(context: &ActionContext) -> Result<Command, String> {
     if let Selected::Replica(_) = context.selected {
         return on_replica(context, |node| Input::Slow(Slow::control(node, Duration::ZERO)));
     }
-    let worker = selected(context)?;
+    let worker = selected_worker(context)?;
     if worker.health != Health::Slow {
         return refuse(context, Text::FastestAlready);
     }
     allowed_command(context, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
 }
 
-/*>>selected_worker*/ pub(super) fn selected<'a>(context: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
+pub(super) fn selected_worker<'a>(context: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
     let worker = match context.selected {
         Selected::Worker(id) => context.frame.worker(id),
         _ => None,

@@ -16,7 +16,7 @@ const VERSION: u32 = 1;
 /// The JSON file format for several runs.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>RunList*/ struct List {
+struct List {
     #[serde(rename = "switchyard-runs")]
     version: u32,
     runs: Vec<Listed>,
@@ -24,7 +24,7 @@ const VERSION: u32 = 1;
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>RunListEntry*/ struct Listed {
+struct Listed {
     name: String,
     saved_ms: u64,
     link: String,
@@ -44,7 +44,7 @@ pub struct ImportedRun {
 }
 
 /// Returns the file name for a run, replacing characters that some operating systems reserve.
-/*>>file_name*/ pub fn name_of(name: &str) -> String {
+pub fn file_name(name: &str) -> String {
     let sanitised = name.chars().map(|ch| match ch {
         '/' | '\\' | ':' | '*' | '?' | '"' | '<' | '>' | '|' => '-',
         ch => ch,
@@ -55,7 +55,7 @@ pub struct ImportedRun {
 }
 
 /// Serialises several runs and their links into one JSON file.
-/*>>serialise_list*/ pub fn list(runs: &[(SavedRun, String)]) -> String {
+pub fn serialise_list(runs: &[(SavedRun, String)]) -> String {
     let to_entry = |(entry, link): &(SavedRun, String)| Listed {
         name: entry.name.clone(),
         saved_ms: entry.kept_ms,
@@ -86,7 +86,7 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
 }
 
 /// Converts the result of opening a scenario file, in any supported format, into an imported run.
-/*>>from_scenario*/ pub fn of_scenario(name: &str, opened: OpenResult) -> ImportResult {
+pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
         let link = RunLink::to(contents.config);
         (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
@@ -141,19 +141,19 @@ mod tests {
     use switchyard::clock::Time;
 
     fn read(name: &str, bytes: &[u8]) -> ImportResult {
-        read_links(name, bytes).unwrap_or_else(|| of_scenario(name, library::open(name, bytes, None)))
+        read_links(name, bytes).unwrap_or_else(|| from_scenario(name, library::open(name, bytes, None)))
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {
         let mut link = RunLink::to(library::builtin(1).unwrap().into());
         link.link.at = Time(at);
-        (SavedRun::of(&link, at.to_string(), name, 7 + at), link.encode())
+        (SavedRun::new(&link, at.to_string(), name, 7 + at), link.encode())
     }
 
     #[test]
     fn run_list_round_trips() {
         let runs = [run("One", 1_000_000), run("Two </script>", 2_000_000)];
-        let file = list(&runs);
+        let file = serialise_list(&runs);
         assert!(is_list(file.as_bytes()));
         let (imported, problems) = read("all.switchyard", file.as_bytes());
         assert_eq!(problems, [""; 0]);
@@ -170,7 +170,7 @@ mod tests {
     fn invalid_run_in_a_list_is_reported_and_the_rest_are_imported() {
         let mut runs = [run("One", 1_000_000), run("Two", 2_000_000)];
         runs[0].1.truncate(40);
-        let (imported, problems) = read("all.switchyard", list(&runs).as_bytes());
+        let (imported, problems) = read("all.switchyard", serialise_list(&runs).as_bytes());
         assert_eq!(imported.iter().map(|run| run.name.as_str()).collect::<Vec<_>>(), ["Two"]);
         assert!(problems[0].starts_with("all.switchyard: \"One\""), "{problems:?}");
         assert!(problems[0].contains("cut"), "{problems:?}");
@@ -193,8 +193,9 @@ mod tests {
     #[test]
     fn utf16_files_are_read() {
         let runs = [run("One", 1_000_000)];
-        let utf16 = |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
-        for file in [utf16(&list(&runs)), utf16(&runs[0].1)] {
+        let utf16 =
+            |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+        for file in [utf16(&serialise_list(&runs)), utf16(&runs[0].1)] {
             let (imported, problems) = read("One.switchyard", &file);
             assert_eq!(imported.len(), 1);
             assert_eq!(imported[0].name.as_str(), "One");
@@ -204,10 +205,10 @@ mod tests {
 
     #[test]
     fn file_names_contain_no_reserved_characters() {
-        assert_eq!(name_of("Leader crash"), "Leader crash.switchyard");
-        assert_eq!(name_of("../a:b*?\u{7}"), "-a-b--.switchyard");
-        assert_eq!(name_of(" . "), "run.switchyard");
-        assert_eq!(name_of("领导者"), "领导者.switchyard");
+        assert_eq!(file_name("Leader crash"), "Leader crash.switchyard");
+        assert_eq!(file_name("../a:b*?\u{7}"), "-a-b--.switchyard");
+        assert_eq!(file_name(" . "), "run.switchyard");
+        assert_eq!(file_name("领导者"), "领导者.switchyard");
     }
 
     proptest! {

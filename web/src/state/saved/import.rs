@@ -31,7 +31,7 @@ pub async fn import_runs(lang: Lang, files: Vec<(String, Result<Vec<u8>, String>
         let (file_runs, problems) = match bytes {
             Ok(bytes) => match file::read_links(&name, &bytes) {
                 Some(runs) => runs,
-                None => file::of_scenario(&name, background::open(&name, &bytes, None).await),
+                None => file::from_scenario(&name, background::open(&name, &bytes, None).await),
             },
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };

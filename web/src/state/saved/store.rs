@@ -53,7 +53,7 @@ impl StorageError {
         }
     }
 
-    /*>>from_exception*/ fn of(exception: &DomException) -> Self {
+    fn from_exception(exception: &DomException) -> Self {
         match exception.name().as_str() {
             "QuotaExceededError" => Self::Full,
             "SecurityError" | "NotAllowedError" | "InvalidStateError" => Self::Forbidden,
@@ -67,13 +67,13 @@ impl From<Error> for StorageError {
         let thrown = match &error {
             // IndexedDB is missing, as it used to be in private windows.
             Error::IndexedDbNotFound(_) => return Self::Forbidden,
-            Error::DomException(exception) => return Self::of(exception),
+            Error::DomException(exception) => return Self::from_exception(exception),
             Error::IndexedDbOpenFailed(thrown) | Error::TransactionOpenFailed(thrown) | Error::UpdateFailed(thrown) => {
                 thrown.dyn_ref::<DomException>()
             }
             _ => None,
         };
-        thrown.map_or_else(|| Self::Failed(error.to_string()), Self::of)
+        thrown.map_or_else(|| Self::Failed(error.to_string()), Self::from_exception)
     }
 }
 
@@ -171,10 +171,10 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
         return Err(StorageError::TooLong(text.len()));
     }
     let existing = entries().await?.entries;
-    if existing.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
+    if existing.iter().filter(|entry| entry.closed_tab.is_none()).count() >= RUNS_MAX {
         return Err(StorageError::TooMany);
     }
-    let entry = SavedRun::of(link, new_id(), &free_name(name, &existing), now_ms());
+    let entry = SavedRun::new(link, new_id(), &free_name(name, &existing), now_ms());
     let name = entry.name.clone();
     put(&[(entry, Some(text))]).await?;
     Ok(name)
@@ -186,11 +186,11 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
 /// Returns an error if there would be too many runs or storage fails. No run is then saved.
 pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
     let mut existing = entries().await?.entries;
-    existing.retain(|entry| entry.left.is_none());
+    existing.retain(|entry| entry.closed_tab.is_none());
     let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
         let kept_ms = run.saved_ms.filter(|saved_ms| *saved_ms <= now_ms()).unwrap_or_else(now_ms);
-        let entry = SavedRun::of(&run.link, new_id(), &run.name, kept_ms);
+        let entry = SavedRun::new(&run.link, new_id(), &run.name, kept_ms);
         let same_name = existing.iter().filter(|other| other.name == entry.name);
         let mut is_duplicate = new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
         for other in same_name {
@@ -227,7 +227,9 @@ async fn open() -> Result<Database, StorageError> {
 }
 
 /// Runs `issue_requests` on the entry and link stores in one atomic transaction.
-async fn transact(issue_requests: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
+async fn transact(
+    issue_requests: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>,
+) -> Result<(), StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES, LINKS], TransactionMode::ReadWrite)?;
     let entries = transaction.object_store(ENTRIES)?;
@@ -238,7 +240,7 @@ async fn transact(issue_requests: impl FnOnce(&ObjectStore, &ObjectStore) -> Res
     database.close();
     match (result, entries.transaction().error()) {
         (Ok(TransactionResult::Committed), _) => Ok(()),
-        (_, Some(exception)) => Err(StorageError::of(&exception)),
+        (_, Some(exception)) => Err(StorageError::from_exception(&exception)),
         (Err(error), None) => Err(storage_error(&error)),
         (Ok(TransactionResult::Aborted), None) => Err(StorageError::Failed("aborted".to_owned())),
     }
@@ -252,5 +254,6 @@ fn storage_error(error: &Error) -> StorageError {
         }
         _ => None,
     };
-    exception.map_or_else(|| StorageError::Failed(error.to_string()), |exception| StorageError::of(&exception))
+    exception
+        .map_or_else(|| StorageError::Failed(error.to_string()), |exception| StorageError::from_exception(&exception))
 }

@@ -31,11 +31,11 @@ pub fn hold_tab_lock(id: &str) {
 }
 
 /// Returns the IDs of the open tabs.
-/*>>open_tab_ids*/ pub async fn ids() -> BTreeSet<String> {
-    held().await.unwrap_or_default()
+pub async fn open_tab_ids() -> BTreeSet<String> {
+    locked_tab_ids().await.unwrap_or_default()
 }
 
-/*>>locked_tab_ids*/ async fn held() -> Result<BTreeSet<String>, JsValue> {
+async fn locked_tab_ids() -> Result<BTreeSet<String>, JsValue> {
     let snapshot = JsFuture::from(query_locks()?).await?;
     let held: Array = Reflect::get(&snapshot, &"held".into())?.dyn_into()?;
     let names = held.iter().filter_map(|lock| Reflect::get(&lock, &"name".into()).ok()?.as_string());

@@ -51,7 +51,7 @@ pub(in crate::kube) enum NodeStatus {
 }
 
 impl NodeStatus {
-    /*>>from_node*/ pub(super) fn of(node: &Node) -> Self {
+    pub(super) fn from_node(node: &Node) -> Self {
         if node.unschedulable {
             Self::Unschedulable
         } else if node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule) {
@@ -163,7 +163,7 @@ impl Cluster {
         let domains = self.domains(key);
         let mut is_seen = vec![false; domains.len()];
         let is_new = move |domain: &usize| !std::mem::replace(&mut is_seen[*domain], true);
-        nodes.filter_map(|node| domains.of(node)).filter(is_new).map(|domain| domains.value(domain))
+        nodes.filter_map(|node| domains.domain_of(node)).filter(is_new).map(|domain| domains.value(domain))
     }
 
     /// Returns, for each node, the ID of the first node with the same taints and the same `unschedulable` flag.

@@ -66,7 +66,7 @@ impl Behavior {
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
     }
 
-    /*>>longest_period*/ fn window_max(&self) -> Duration {
+    fn longest_period(&self) -> Duration {
         self.policies.iter().map(|policy| policy.period).max().unwrap_or(Duration::ZERO)
     }
 }
@@ -114,7 +114,7 @@ impl Autoscaler {
         if desired != current {
             self.changes.push_back((now, i64::from(desired) - i64::from(current)));
         }
-        let retention = self.up.window_max().max(self.down.window_max());
+        let retention = self.up.longest_period().max(self.down.longest_period());
         while self.changes.front().is_some_and(|(at, _)| now.since(*at) > retention) {
             self.changes.pop_front();
         }

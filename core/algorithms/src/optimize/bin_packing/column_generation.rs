@@ -9,13 +9,13 @@ use crate::optimize::{Budget, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// The fixed-point value of a dual price of 1.
-/*>>PRICE_SCALE*/ const PRICE: f64 = (1_u64 << 32) as f64;
+const PRICE_SCALE: f64 = (1_u64 << 32) as f64;
 
 /// The fractional part from which a pattern's multiplicity is rounded up.
-/*>>ROUND_UP_THRESHOLD*/ const NEARLY_WHOLE: f64 = 0.7;
+const ROUND_UP_THRESHOLD: f64 = 0.7;
 
 /// Maximum number of discrepancies: deviations from choosing the most used pattern.
-/*>>DISCREPANCIES_MAX*/ const DEPARTURES_MAX: usize = 5;
+const DISCREPANCIES_MAX: usize = 5;
 
 /// The limit on simplex iterations is `BASE_ITERATIONS` plus this many for each row.
 const ITERATIONS_PER_ROW: usize = 100;
@@ -43,7 +43,7 @@ pub(super) fn round(
     let Some(relaxation) = relax(kinds, &mut pool, meter) else { return (None, bound) };
     let bound = bound.max(relaxation.bound);
     for max_bins in bound..best_bins {
-        for discrepancies in 0..=DEPARTURES_MAX {
+        for discrepancies in 0..=DISCREPANCIES_MAX {
             let mut bins = Vec::new();
             if dive(kinds.clone(), max_bins, discrepancies, &mut bins, &mut pool, meter) {
                 return (Some(bins), bound);
@@ -67,7 +67,7 @@ fn dive(
         bins.extend(rest);
         return true;
     }
-    if kinds_bound(&kinds, &kinds.count) > max_bins || !meter.has_left() {
+    if kinds_bound(&kinds, &kinds.count) > max_bins || !meter.is_within_budget() {
         return false;
     }
     let Some(mut relaxation) = relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= max_bins) else {
@@ -78,7 +78,7 @@ fn dive(
     // Fix all whole and nearly whole bins at once, without branching.
     let mut fixed_bins = 0;
     for (pattern, multiplicity) in &relaxation.used {
-        for _ in 0..(multiplicity + 1.0 - NEARLY_WHOLE) as usize {
+        for _ in 0..(multiplicity + 1.0 - ROUND_UP_THRESHOLD) as usize {
             if pattern.iter().zip(&kinds.count).all(|(in_bin, remaining)| in_bin <= remaining) {
                 kinds.take(pattern);
                 bins.push(pattern.clone());
@@ -123,11 +123,11 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
             program.enter(pooled);
             continue;
         }
-        let prices: Vec<u64> = program.prices.iter().map(|&price| (price.max(0.0) * PRICE) as u64).collect();
+        let prices: Vec<u64> = program.prices.iter().map(|&price| (price.max(0.0) * PRICE_SCALE) as u64).collect();
         let (value, column) = program.best_pattern(&prices, meter)?;
         bound = bound.max(program.farley_bound(&prices, value));
         let bins: f64 = program.multiplicities.iter().sum();
-        if value as f64 <= PRICE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
+        if value as f64 <= PRICE_SCALE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
             break;
         }
         pool.push(program.expand_pattern(&column));
@@ -219,7 +219,8 @@ impl<'a> Program<'a> {
 
     /// Pivots `column` into the basis. It replaces the pattern whose multiplicity reaches 0 first.
     fn enter(&mut self, column: Pattern) {
-        let dot_with_column = |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum();
+        let dot_with_column =
+            |inverse: &Vec<f64>| inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum();
         let change: Vec<f64> = self.inverse.iter().map(dot_with_column).collect();
         let ratio = |row: &usize| self.multiplicities[*row] / change[*row];
         let leaving = (0..self.rows.len())

@@ -19,14 +19,14 @@ pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut StepMeter) ->
     let Ok(allowed_waste) = u64::try_from(allowed_waste) else { return Some(None) };
     let allowed_waste = i64::try_from(allowed_waste).unwrap_or(i64::MAX);
     let remaining = kinds.count.clone();
-    let mut search = Completion { kinds, left: remaining, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
+    let mut search = Completion { kinds, remaining, bins: Vec::new(), failures: BTreeSet::new(), is_complete: true };
     if search.fill(bins, allowed_waste, meter) { Some(Some(search.bins)) } else { search.is_complete.then_some(None) }
 }
 
 struct Completion<'a> {
     kinds: &'a ItemKinds,
     /// Number of unpacked items of each kind (size).
-    /*>>remaining*/ left: Vec<u32>,
+    remaining: Vec<u32>,
     bins: Vec<Pattern>,
     /// States known to be infeasible: the number of bins left, and the remaining item counts.
     failures: BTreeSet<(usize, Vec<u32>)>,
@@ -37,24 +37,24 @@ struct Completion<'a> {
 impl Completion<'_> {
     /// Tries to pack the remaining items into `bins_left` bins with at most `allowed_waste` unused in total. Returns whether it succeeded.
     fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
-        let Some(largest) = self.left.iter().position(|&count| count > 0) else { return true };
-        if !meter.spend(20 * self.left.len() as u64) {
+        let Some(largest) = self.remaining.iter().position(|&count| count > 0) else { return true };
+        if !meter.spend(20 * self.remaining.len() as u64) {
             self.is_complete = false;
             return false;
         }
-        let state = (bins_left, self.left.clone());
-        if bins_left == 0 || kinds_bound(self.kinds, &self.left) > bins_left || self.failures.contains(&state) {
+        let state = (bins_left, self.remaining.clone());
+        if bins_left == 0 || kinds_bound(self.kinds, &self.remaining) > bins_left || self.failures.contains(&state) {
             return false;
         }
         for (waste, pattern) in self.fillings(largest, allowed_waste, meter) {
-            self.left.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining -= in_bin);
+            self.remaining.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining -= in_bin);
             self.bins.push(pattern);
             if self.fill(bins_left - 1, allowed_waste - waste, meter) {
                 return true;
             }
             let pattern = self.bins.pop().expect("it was pushed above");
-            self.left.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining += in_bin);
-            if !meter.has_left() {
+            self.remaining.iter_mut().zip(&pattern).for_each(|(remaining, in_bin)| *remaining += in_bin);
+            if !meter.is_within_budget() {
                 self.is_complete = false;
                 return false;
             }
@@ -70,11 +70,12 @@ impl Completion<'_> {
         let sizes = &self.kinds.size;
         let mut suffix_sizes = vec![0; sizes.len() + 1];
         for kind in (0..sizes.len()).rev() {
-            suffix_sizes[kind] = suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.left[kind]);
+            suffix_sizes[kind] = suffix_sizes[kind + 1] + i128::from(sizes[kind]) * i128::from(self.remaining[kind]);
         }
         let mut contents = vec![0; sizes.len()];
         contents[largest] = 1;
-        let mut bin = OpenBin { sizes, left: &self.left, below: suffix_sizes, spare: allowed_waste, held: contents, fillings: Vec::new() };
+        let mut bin =
+            OpenBin { sizes, remaining: &self.remaining, suffix_sizes, allowed_waste, contents, fillings: Vec::new() };
         bin.extend(largest, self.kinds.capacity - sizes[largest], meter);
         let mut fillings = bin.fillings;
         if fillings.len() > FILLINGS_MAX {
@@ -88,11 +89,11 @@ impl Completion<'_> {
 /// One bin that is being filled.
 struct OpenBin<'a> {
     sizes: &'a [i64],
-    /*>>remaining*/ left: &'a [u32],
+    remaining: &'a [u32],
     /// The total size of the remaining items of each kind and all smaller kinds.
-    /*>>suffix_sizes*/ below: Vec<i128>,
-    /*>>allowed_waste*/ spare: i64,
-    /*>>contents*/ held: Pattern,
+    suffix_sizes: Vec<i128>,
+    allowed_waste: i64,
+    contents: Pattern,
     fillings: Vec<(i64, Pattern)>,
 }
 
@@ -104,28 +105,28 @@ impl OpenBin<'_> {
         }
         let kind = from + self.sizes[from..].partition_point(|&size| size > free);
         if kind == self.sizes.len() {
-            if free <= self.spare && !self.is_dominated(free) {
-                self.fillings.push((free, self.held.clone()));
+            if free <= self.allowed_waste && !self.is_dominated(free) {
+                self.fillings.push((free, self.contents.clone()));
             }
             return;
         }
-        if i128::from(free) - self.below[kind] > i128::from(self.spare) {
+        if i128::from(free) - self.suffix_sizes[kind] > i128::from(self.allowed_waste) {
             return;
         }
-        let before = self.held[kind];
-        let max_added = (free / self.sizes[kind]).min((self.left[kind] - before).into()) as u32;
+        let before = self.contents[kind];
+        let max_added = (free / self.sizes[kind]).min((self.remaining[kind] - before).into()) as u32;
         for added in (0..=max_added).rev() {
-            self.held[kind] = before + added;
+            self.contents[kind] = before + added;
             self.extend(kind + 1, free - i64::from(added) * self.sizes[kind], meter);
         }
-        self.held[kind] = before;
+        self.contents[kind] = before;
     }
 
     /// Returns whether a remaining item could be added, or could replace one or two items of no greater total size.
     fn is_dominated(&self, free: i64) -> bool {
-        let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.held[kind] > 0);
+        let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.contents[kind] > 0);
         let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
-        (0..self.sizes.len()).filter(|&kind| self.left[kind] > self.held[kind]).any(|kind| {
+        (0..self.sizes.len()).filter(|&kind| self.remaining[kind] > self.contents[kind]).any(|kind| {
             let size = self.sizes[kind];
             size <= free
                 || packed_kinds().any(|first| {
@@ -133,7 +134,7 @@ impl OpenBin<'_> {
                     // Replacing an item with one of the same size changes nothing.
                     (first != kind && can_replace(size, first_size))
                         || packed_kinds()
-                            .filter(|&second| second > first || (second == first && self.held[first] > 1))
+                            .filter(|&second| second > first || (second == first && self.contents[first] > 1))
                             .any(|second| can_replace(size, first_size + self.sizes[second]))
                 })
         })

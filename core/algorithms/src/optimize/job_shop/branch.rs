@@ -18,7 +18,7 @@ pub(super) enum Verdict {
 pub(super) struct Branch {
     /// The weight of each machine: 1 plus the number of conflicts on it so far.
     weight: Vec<f64>,
-    /*>>search_count*/ turns: u32,
+    search_count: u32,
 }
 
 /// A backtracking point: `first` before `second` is being tried, and the reverse order remains.
@@ -30,7 +30,7 @@ struct ChoicePoint {
 
 impl Branch {
     pub(super) fn new(shop: &Shop) -> Self {
-        Self { weight: vec![1.0; shop.by_machine.len()], turns: 0 }
+        Self { weight: vec![1.0; shop.by_machine.len()], search_count: 0 }
     }
 
     /// Searches for a schedule better than `best`, for about `steps` steps at most.
@@ -41,7 +41,7 @@ impl Branch {
         meter: &mut StepMeter,
         steps: u64,
     ) -> Verdict {
-        self.turns += 1;
+        self.search_count += 1;
         let step_limit = meter.steps + steps;
         let root = windows.mark();
         let mut is_feasible = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
@@ -59,7 +59,7 @@ impl Branch {
             let Some((first, second)) = self.next_pair(windows, best, meter) else {
                 break Verdict::Found(Schedule { starts: windows.head.clone() });
             };
-            if !meter.has_left() || meter.steps > step_limit {
+            if !meter.is_within_budget() || meter.steps > step_limit {
                 break Verdict::Undecided;
             }
             choice_points.push(ChoicePoint { mark: windows.mark(), first, second });
@@ -89,7 +89,7 @@ impl Branch {
             }
         }
         let (_, a, b) = chosen?;
-        let a_first = match self.turns % 2 {
+        let a_first = match self.search_count % 2 {
             1 => best.starts[a] < best.starts[b],
             _ => windows.slack(a, b) >= windows.slack(b, a),
         };
@@ -105,7 +105,12 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     /// Returns the minimum makespan, by trying every order in which the operations can be scheduled.
-    fn brute_force(jobs: &[Vec<Operation>], next_step: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {
+    fn brute_force(
+        jobs: &[Vec<Operation>],
+        next_step: &mut [usize],
+        job_ready: &mut [u64],
+        machine_ready: &mut [u64],
+    ) -> u64 {
         let mut best = u64::MAX;
         for job in 0..jobs.len() {
             let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };

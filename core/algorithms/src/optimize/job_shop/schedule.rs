@@ -15,7 +15,7 @@ pub(super) struct Sequence<'a> {
     /// The longest path from the end of each operation to the end of the schedule.
     pub(super) tail: Vec<i64>,
     pub(super) makespan: i64,
-    /*>>topological_order*/ sorted: Vec<usize>,
+    topological_order: Vec<usize>,
     in_degree: Vec<u8>,
 }
 
@@ -34,7 +34,7 @@ impl Ready<'_> {
 }
 
 impl<'a> Sequence<'a> {
-    /*>>from_order*/ fn of(shop: &'a Shop, order: Vec<Vec<usize>>) -> Self {
+    fn from_order(shop: &'a Shop, order: Vec<Vec<usize>>) -> Self {
         let operations = shop.len();
         let mut sequence = Self {
             shop,
@@ -43,7 +43,7 @@ impl<'a> Sequence<'a> {
             head: vec![0; operations],
             tail: vec![0; operations],
             makespan: 0,
-            sorted: Vec::with_capacity(operations),
+            topological_order: Vec::with_capacity(operations),
             in_degree: vec![0; operations],
         };
         for order in &sequence.order {
@@ -61,7 +61,7 @@ impl<'a> Sequence<'a> {
         for order in &mut order {
             order.order_by_key(|&operation| schedule.starts[operation]);
         }
-        Self::of(shop, order)
+        Self::from_order(shop, order)
     }
 
     /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds the operation that could end first, and `choose` picks one of the operations that could start on its machine before that end.
@@ -102,7 +102,7 @@ impl<'a> Sequence<'a> {
                 ready.push(next);
             }
         }
-        Self::of(shop, order)
+        Self::from_order(shop, order)
     }
 
     /// Returns the previous operation on the same machine. Operations with time 0 have none.
@@ -139,17 +139,18 @@ impl<'a> Sequence<'a> {
 
     /// Computes `head`, `tail` and `makespan`. Returns `false` if the order has a cycle, in which case they are invalid.
     pub(super) fn compute_paths(&mut self) -> bool {
-        self.sorted.clear();
+        self.topological_order.clear();
         for operation in 0..self.shop.len() {
             let has_job_predecessor = self.shop.job_predecessor(operation).is_some();
-            self.in_degree[operation] = u8::from(has_job_predecessor) + u8::from(self.machine_predecessor(operation).is_some());
+            self.in_degree[operation] =
+                u8::from(has_job_predecessor) + u8::from(self.machine_predecessor(operation).is_some());
             if self.in_degree[operation] == 0 {
-                self.sorted.push(operation);
+                self.topological_order.push(operation);
             }
         }
         self.makespan = 0;
         let mut index = 0;
-        while let Some(&operation) = self.sorted.get(index) {
+        while let Some(&operation) = self.topological_order.get(index) {
             index += 1;
             self.head[operation] = self
                 .end_time(self.shop.job_predecessor(operation))
@@ -158,17 +159,17 @@ impl<'a> Sequence<'a> {
             for next in [self.shop.job_successor(operation), self.machine_successor(operation)].into_iter().flatten() {
                 self.in_degree[next] -= 1;
                 if self.in_degree[next] == 0 {
-                    self.sorted.push(next);
+                    self.topological_order.push(next);
                 }
             }
         }
-        for index in (0..self.sorted.len()).rev() {
-            let operation = self.sorted[index];
+        for index in (0..self.topological_order.len()).rev() {
+            let operation = self.topological_order[index];
             self.tail[operation] = self
                 .time_with_tail(self.shop.job_successor(operation))
                 .max(self.time_with_tail(self.machine_successor(operation)));
         }
-        self.sorted.len() == self.shop.len()
+        self.topological_order.len() == self.shop.len()
     }
 
     /// Returns the end time of `operation`, or 0 for `None`.

@@ -22,7 +22,11 @@ const EXTRA_SWAPS: u64 = 20;
 
 /// Consecutive operations of a critical path on one machine, at positions `first..=last` of its order.
 #[derive(Clone, Copy)]
-struct Block { machine: usize, first: usize, last: usize }
+struct Block {
+    machine: usize,
+    first: usize,
+    last: usize,
+}
 
 pub(super) struct Tabu<'a> {
     shop: &'a Shop,
@@ -48,7 +52,7 @@ impl<'a> Tabu<'a> {
     /// Tries to improve `best` for `steps` steps, or until its makespan reaches `bound`.
     pub(super) fn improve(&mut self, best: &mut Schedule, bound: i64, meter: &mut StepMeter, steps: u64) {
         let step_limit = meter.steps + steps;
-        while best.makespan(self.shop) > bound && meter.has_left() && meter.steps < step_limit {
+        while best.makespan(self.shop) > bound && meter.is_within_budget() && meter.steps < step_limit {
             self.walks += 1;
             let mut sequence = if self.walks == 1 {
                 Sequence::from_schedule(self.shop, best)
@@ -82,7 +86,14 @@ impl<'a> Tabu<'a> {
         sequence
     }
 
-    fn walk(&mut self, sequence: &mut Sequence, best: &mut Schedule, bound: i64, meter: &mut StepMeter, step_limit: u64) {
+    fn walk(
+        &mut self,
+        sequence: &mut Sequence,
+        best: &mut Schedule,
+        bound: i64,
+        meter: &mut StepMeter,
+        step_limit: u64,
+    ) {
         self.forbidden.fill(0);
         let mut best_makespan = best.makespan(self.shop);
         let mut lowest = sequence.makespan;
@@ -148,8 +159,8 @@ impl<'a> Tabu<'a> {
                 let machine = shop.machine[operation];
                 let position = sequence.position[operation];
                 match blocks.last_mut().filter(|block| block.machine == machine && block.last + 1 == position) {
-Some(block) => block.last = position,
-None => blocks.push(Block { machine, first: position, last: position }),
+                    Some(block) => block.last = position,
+                    None => blocks.push(Block { machine, first: position, last: position }),
                 }
             }
             let end = sequence.end_time(Some(operation));
@@ -161,7 +172,8 @@ None => blocks.push(Block { machine, first: position, last: position }),
     }
 
     fn is_forbidden(&self, sequence: &Sequence, candidate: Move, move_number: u32) -> bool {
-        swapped_pairs(sequence, candidate).any(|(first, second)| self.forbidden[first * self.shop.len() + second] > move_number)
+        swapped_pairs(sequence, candidate)
+            .any(|(first, second)| self.forbidden[first * self.shop.len() + second] > move_number)
     }
 
     /// Forbids undoing the reversals that `candidate` makes, for a random tenure.
@@ -202,7 +214,9 @@ fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
         })
     } else {
         let predecessor = sequence.shop.job_predecessor(moved);
-        predecessor.is_none_or(|predecessor| predecessor != target && sequence.end_time(Some(target)) > sequence.head[predecessor])
+        predecessor.is_none_or(|predecessor| {
+            predecessor != target && sequence.end_time(Some(target)) > sequence.head[predecessor]
+        })
     }
 }
 

@@ -3,7 +3,7 @@
 //! An operation's head is its earliest start, and its tail is the minimum time needed after it ends. Both are propagated along jobs, along decided machine orders, and by edge finding. If one order of two operations on a machine cannot meet the horizon, the other order is fixed. All changes are logged, so that a search can undo them.
 
 use super::Shop;
-use super::edge_finding::{ON_MACHINE_MAX, Row, raise_heads};
+use super::edge_finding::{MACHINE_OPERATIONS_MAX, Row, raise_heads};
 use crate::optimize::StepMeter;
 
 /// An undo log entry: an operation and its previous value.
@@ -39,7 +39,7 @@ pub(super) struct Mark(usize);
 impl<'a> Windows<'a> {
     /// Creates windows with no horizon. Returns `None` if a machine has more than `MACHINE_OPERATIONS_MAX` operations.
     pub(super) fn new(shop: &'a Shop) -> Option<Self> {
-        if shop.by_machine.iter().any(|operations| operations.len() > ON_MACHINE_MAX) {
+        if shop.by_machine.iter().any(|operations| operations.len() > MACHINE_OPERATIONS_MAX) {
             return None;
         }
         let mut position = vec![0; shop.len()];
@@ -206,12 +206,12 @@ impl<'a> Windows<'a> {
         if !self.order_pairs(operations) {
             return false;
         }
-        let mut head = [0; ON_MACHINE_MAX];
-        let mut tail = [0; ON_MACHINE_MAX];
-        let mut time = [0; ON_MACHINE_MAX];
-        let mut deadline = [0; ON_MACHINE_MAX];
-        let mut release = [0; ON_MACHINE_MAX];
-        let mut predecessors = [0_u64; ON_MACHINE_MAX];
+        let mut head = [0; MACHINE_OPERATIONS_MAX];
+        let mut tail = [0; MACHINE_OPERATIONS_MAX];
+        let mut time = [0; MACHINE_OPERATIONS_MAX];
+        let mut deadline = [0; MACHINE_OPERATIONS_MAX];
+        let mut release = [0; MACHINE_OPERATIONS_MAX];
+        let mut predecessors = [0_u64; MACHINE_OPERATIONS_MAX];
         for (position, &operation) in operations.iter().enumerate() {
             head[position] = self.head[operation];
             tail[position] = self.tail[operation];
@@ -224,14 +224,15 @@ impl<'a> Windows<'a> {
                 successors &= successors - 1;
             }
         }
-        let mut by_head = [0; ON_MACHINE_MAX];
-        let mut by_tail = [0; ON_MACHINE_MAX];
+        let mut by_head = [0; MACHINE_OPERATIONS_MAX];
+        let mut by_tail = [0; MACHINE_OPERATIONS_MAX];
         let by_head = sorted_indices(&mut by_head, &head, operations.len());
         let by_tail = sorted_indices(&mut by_tail, &tail, operations.len());
         let mut raised_head = head;
         let mut raised_tail = tail;
         for (position, &operation) in operations.iter().enumerate() {
-            raised_head[position] = head[position].max(earliest_completion(by_head, predecessors[position], &head, &time));
+            raised_head[position] =
+                head[position].max(earliest_completion(by_head, predecessors[position], &head, &time));
             raised_tail[position] =
                 tail[position].max(earliest_completion(by_tail, self.successors[operation], &tail, &time));
         }
@@ -262,7 +263,7 @@ impl<'a> Windows<'a> {
 }
 
 /// Returns the indices `0..count` sorted by increasing `key`, using `indices` as the buffer.
-fn sorted_indices<'a>(indices: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
+fn sorted_indices<'a>(indices: &'a mut [usize; MACHINE_OPERATIONS_MAX], key: &Row, count: usize) -> &'a [usize] {
     for position in 0..count {
         let mut insert_at = position;
         while insert_at > 0 && key[indices[insert_at - 1]] > key[position] {

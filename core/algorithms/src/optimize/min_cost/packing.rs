@@ -13,7 +13,7 @@ use switchyard_base::order::Sort as _;
 const FAILURES_MAX: usize = 200_000;
 
 /// The step budget of the first attempt with each node order.
-/*>>FIRST_TURN_STEPS*/ const FIRST_TURN: u64 = 2_000;
+const FIRST_TURN_STEPS: u64 = 2_000;
 
 /// The factor by which the step budget grows after both node orders gave up.
 const TURN_GROWTH: u64 = 4;
@@ -41,7 +41,8 @@ pub(super) struct Packing {
 impl Packing {
     pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], pairs: &[(usize, usize)]) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
-        let total_capacity = capacity.iter().fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
+        let total_capacity =
+            capacity.iter().fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
         let shares = Shares::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
         input_index.order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
@@ -66,7 +67,8 @@ impl Packing {
     /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node of each input item if they do, `Some(None)` if they provably do not, and `None` if the budget ran out.
     pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> = self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
-        let total_capacity = nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| plus(&total_capacity, &self.capacity[node]));
+        let total_capacity =
+            nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| plus(&total_capacity, &self.capacity[node]));
         let total = self.items.iter().fold([0; RESOURCES_MAX], |total, item| plus(&total, item));
         if !fits(&total, &total_capacity) {
             return Some(None);
@@ -80,21 +82,22 @@ impl Packing {
         }
         let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
         // Either node order may be the faster one, so alternate between them with growing budgets.
-        let mut turn_steps = FIRST_TURN;
-        while meter.has_left() {
+        let mut turn_steps = FIRST_TURN_STEPS;
+        while meter.is_within_budget() {
             for _ in 0..2 {
-                let mut sub_meter = StepMeter::new(Budget(turn_steps.min(meter.budget - meter.steps.min(meter.budget))));
+                let mut sub_meter =
+                    StepMeter::new(Budget(turn_steps.min(meter.budget - meter.steps.min(meter.budget))));
                 let mut attempt = Attempt {
                     packing: self,
                     nodes: &nodes,
-                    held: Vec::new(),
+                    contents: Vec::new(),
                     failures: BTreeSet::new(),
                     gave_up: false,
                 };
                 let succeeded = attempt.fill(all_items, minus(&total_capacity, &total), &mut sub_meter);
                 meter.spend(sub_meter.steps);
                 match (succeeded, attempt.gave_up) {
-                    (true, _) => return Some(Some(self.node_of(&nodes, &attempt.held))),
+                    (true, _) => return Some(Some(self.node_of(&nodes, &attempt.contents))),
                     (false, false) => return Some(None),
                     (false, true) => nodes.reverse(),
                 }
@@ -109,7 +112,8 @@ impl Packing {
         let mut contents = vec![0; nodes.len()];
         let mut available: Vec<Amounts> = nodes.iter().map(|&node| self.capacity[node]).collect();
         for (item, demand) in self.items.iter().enumerate() {
-            let accepts = |index: &usize| fits(demand, &available[*index]) && self.conflicts[item] & contents[*index] == 0;
+            let accepts =
+                |index: &usize| fits(demand, &available[*index]) && self.conflicts[item] & contents[*index] == 0;
             let index = (0..nodes.len()).find(accepts)?;
             available[index] = minus(&available[index], demand);
             contents[index] |= 1 << item;
@@ -139,7 +143,7 @@ struct Attempt<'a> {
     packing: &'a Packing,
     nodes: &'a [usize],
     /// The items on each node that has been filled so far.
-    /*>>contents*/ held: Vec<Items>,
+    contents: Vec<Items>,
     /// States known to be infeasible: the index of the next node, and the remaining items.
     failures: BTreeSet<(usize, Items)>,
     gave_up: bool,
@@ -151,7 +155,7 @@ impl Attempt<'_> {
         if remaining == 0 {
             return true;
         }
-        let level = self.held.len();
+        let level = self.contents.len();
         let Some(&node) = self.nodes.get(level) else { return false };
         let fits_somewhere = |item: usize| {
             self.nodes[level..].iter().any(|&node| fits(&self.packing.items[item], &self.packing.capacity[node]))
@@ -181,7 +185,8 @@ impl Attempt<'_> {
             return false;
         }
         let packing = self.packing;
-        let accepts = |item: &usize| packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available);
+        let accepts =
+            |item: &usize| packing.conflicts[*item] & contents == 0 && fits(&packing.items[*item], &available);
         let mut fitting: Items = 0;
         let mut fitting_total: Amounts = [0; RESOURCES_MAX];
         for item in set_bits(candidates).filter(accepts) {
@@ -189,26 +194,36 @@ impl Attempt<'_> {
             fitting_total = plus(&fitting_total, &packing.items[item]);
         }
         // This much stays unused even if all fitting candidates are added.
-        let min_waste: Amounts = std::array::from_fn(|resource| available[resource].saturating_sub(fitting_total[resource]));
+        let min_waste: Amounts =
+            std::array::from_fn(|resource| available[resource].saturating_sub(fitting_total[resource]));
         if !fits(&min_waste, &allowed_waste) {
             return false;
         }
         if fitting == 0 {
             // If another item fits, or a larger one can replace a packed one, another branch has a better filling.
-            if set_bits(remaining).any(|item| accepts(&item)) || packing.could_hold_more(contents, remaining, &available) {
+            if set_bits(remaining).any(|item| accepts(&item))
+                || packing.could_hold_more(contents, remaining, &available)
+            {
                 return false;
             }
-            self.held.push(contents);
+            self.contents.push(contents);
             let succeeded = self.fill(remaining, minus(&allowed_waste, &available), meter);
             if !succeeded {
-                self.held.pop();
+                self.contents.pop();
             }
             return succeeded;
         }
         let next = fitting.trailing_zeros() as usize;
         let bit = 1 << next;
         let demand = &packing.items[next];
-        if self.choose(fitting & !bit, contents | bit, remaining & !bit, minus(&available, demand), allowed_waste, meter) {
+        if self.choose(
+            fitting & !bit,
+            contents | bit,
+            remaining & !bit,
+            minus(&available, demand),
+            allowed_waste,
+            meter,
+        ) {
             return true;
         }
         if self.gave_up || (packing.conflicts[next] == 0 && fits(demand, &min_waste)) {

@@ -15,16 +15,20 @@ impl Naive<'_> {
     /// Returns the status from the first filter that rejects `node`, or `Status::Fits`.
     pub fn verdict(&self, node: NodeId) -> Status {
         let spec = self.cluster.node(node).expect("it is there");
-        if spec.unschedulable || !self.is_named(spec) || !self.tolerates(spec) || !self.is_wanted(spec) {
+        if spec.unschedulable
+            || !self.matches_node_name(spec)
+            || !self.tolerates(spec)
+            || !self.matches_node_affinity(spec)
+        {
             return Status::UnschedulableAndUnresolvable;
         }
-        [self.room(node, spec), self.spread(spec), self.near(spec)]
+        [self.resource_status(node, spec), self.spread_status(spec), self.pod_affinity_status(spec)]
             .into_iter()
             .find(|status| *status != Status::Fits)
             .unwrap_or(Status::Fits)
     }
 
-    /*>>matches_node_name*/ fn is_named(&self, node: &Node) -> bool {
+    fn matches_node_name(&self, node: &Node) -> bool {
         self.pod.node_name.as_ref().is_none_or(|name| *name == node.name)
     }
 
@@ -33,17 +37,17 @@ impl Naive<'_> {
         hard.all(|taint| self.pod.tolerations.iter().any(|toleration| toleration.tolerates(taint)))
     }
 
-    /*>>matches_node_affinity*/ fn is_wanted(&self, node: &Node) -> bool {
+    fn matches_node_affinity(&self, node: &Node) -> bool {
         let selected = self.pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value));
         let required = self.pod.node_affinity.required.as_ref();
         selected && required.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
     }
 
-    /*>>resource_status*/ fn room(&self, node: NodeId, spec: &Node) -> Status {
-        self.room_among(spec, self.cluster.pods_on(node).to_vec())
+    fn resource_status(&self, node: NodeId, spec: &Node) -> Status {
+        self.resource_status_with(spec, self.cluster.pods_on(node).to_vec())
     }
 
-    /*>>resource_status_with*/ fn room_among(&self, spec: &Node, pods: Vec<PodId>) -> Status {
+    fn resource_status_with(&self, spec: &Node, pods: Vec<PodId>) -> Status {
         let total_request = |pod: &PodTemplate, resource: &str| -> i64 {
             let request_of = |container: &Container| container.requests.get(resource).copied().unwrap_or(0);
             pod.containers.iter().map(request_of).sum()
@@ -72,7 +76,7 @@ impl Naive<'_> {
         let fits = |node: NodeId, victims: &[PodId]| {
             let spec = self.cluster.node(node).expect("it is there");
             let pods = self.cluster.pods_on(node).iter().filter(|pod| !victims.contains(pod)).copied().collect();
-            self.room_among(spec, pods) == Status::Fits
+            self.resource_status_with(spec, pods) == Status::Fits
         };
         let pod = |pod: &PodId| self.cluster.pod(*pod).expect("it is there");
         let priority = |id: &PodId| self.template(pod(id)).priority;
@@ -112,7 +116,7 @@ impl Naive<'_> {
         self.cluster.node(node)?.labels.get(key)
     }
 
-    /*>>spread_status*/ fn spread(&self, node: &Node) -> Status {
+    fn spread_status(&self, node: &Node) -> Status {
         let hard = |constraint: &&SpreadConstraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule;
         let hard: Vec<_> = self.pod.spread.iter().filter(hard).collect();
         for constraint in &hard {
@@ -126,10 +130,11 @@ impl Naive<'_> {
                     && constraint.selector.as_ref().is_some_and(|selector| selector.matches(&other.labels))
                     && present_keys.iter().all(|key| other.labels.get(*key) == self.pod.labels.get(*key))
             };
-            let counts_pods = constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || !present_keys.is_empty();
+            let counts_pods =
+                constraint.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || !present_keys.is_empty();
             let counts_node = |node: &Node| {
                 hard.iter().all(|constraint| node.labels.contains_key(&constraint.topology_key))
-                    && (constraint.node_affinity_policy == NodePolicy::Ignore || self.is_wanted(node))
+                    && (constraint.node_affinity_policy == NodePolicy::Ignore || self.matches_node_affinity(node))
                     && (constraint.node_taints_policy == NodePolicy::Ignore || self.tolerates(node))
             };
             let count = |domain: &String| {
@@ -156,7 +161,7 @@ impl Naive<'_> {
         Status::Fits
     }
 
-    /*>>pod_affinity_status*/ fn near(&self, node: &Node) -> Status {
+    fn pod_affinity_status(&self, node: &Node) -> Status {
         let meets_all = |other: &PodTemplate| self.pod.affinity.iter().all(|term| self.covers(term, self.pod, other));
         let in_domain =
             |host: NodeId, key: &str| node.labels.contains_key(key) && self.label(host, key) == node.labels.get(key);
@@ -176,7 +181,10 @@ impl Naive<'_> {
             }
         }
         let refuses = |owner: &PodTemplate, other: &PodTemplate, host: NodeId| {
-            owner.anti_affinity.iter().any(|term| in_domain(host, &term.topology_key) && self.covers(term, owner, other))
+            owner
+                .anti_affinity
+                .iter()
+                .any(|term| in_domain(host, &term.topology_key) && self.covers(term, owner, other))
         };
         let refused = self.pods().any(|(bound, host)| {
             let other = self.template(bound);

@@ -64,14 +64,14 @@ impl Action {
 }
 
 /// A seeded generator of random actions.
-/*>>ActionGenerator*/ pub struct World {
+pub struct ActionGenerator {
     rng: Rng,
     shape: Shape,
     nodes: u32,
     templates: Vec<PodTemplate>,
 }
 
-impl World {
+impl ActionGenerator {
     pub fn new(seed: u64, shape: Shape) -> Self {
         let mut generator = Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
         generator.templates = (0..6).map(|_| generator.pod()).collect();
@@ -111,13 +111,13 @@ impl World {
         (self.below(3) == 0).then(|| make(self))
     }
 
-    /*>>random_list*/ fn some<T>(&mut self, max: u32, mut make: impl FnMut(&mut Self) -> T) -> Vec<T> {
+    fn random_list<T>(&mut self, max: u32, mut make: impl FnMut(&mut Self) -> T) -> Vec<T> {
         let is_empty = self.below(2) == 0;
         let count = if is_empty { 0 } else { self.below(max + 1) };
         (0..count).map(|_| make(self)).collect()
     }
 
-    /*>>pick*/ fn one<T: Copy>(&mut self, choices: &[T]) -> T {
+    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len() as u32) as usize]
     }
 
@@ -125,7 +125,7 @@ impl World {
         let mut labels = Labels::new();
         for key in keys {
             if self.below(4) > 0 {
-                labels.insert((*key).to_owned(), self.one(&["a", "b", "3"]).to_owned());
+                labels.insert((*key).to_owned(), self.pick(&["a", "b", "3"]).to_owned());
             }
         }
         labels
@@ -147,9 +147,9 @@ impl World {
         node.pods_max = self.maybe(|generator| generator.below(6));
         if self.shape != Shape::Resources {
             node.labels = self.labels(&["zone", "disk", "kubernetes.io/hostname"]);
-            node.taints = self.some(2, Self::taint);
+            node.taints = self.random_list(2, Self::taint);
             node.images = self
-                .some(2, |generator| (generator.one(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20))
+                .random_list(2, |generator| (generator.pick(&["web", "db:1", "web:latest"]).to_owned(), 600 << 20))
                 .into_iter()
                 .collect();
             node.unschedulable = self.below(12) == 0;
@@ -158,34 +158,34 @@ impl World {
     }
 
     fn effect(&mut self) -> Effect {
-        self.one(&[Effect::NoSchedule, Effect::PreferNoSchedule, Effect::PreferNoSchedule, Effect::NoExecute])
+        self.pick(&[Effect::NoSchedule, Effect::PreferNoSchedule, Effect::PreferNoSchedule, Effect::NoExecute])
     }
 
     fn taint(&mut self) -> Taint {
-        let key = self.one(&["x", "y"]);
-        let value = self.one(&["a", "b"]);
+        let key = self.pick(&["x", "y"]);
+        let value = self.pick(&["a", "b"]);
         Taint { key: key.into(), value: value.into(), effect: self.effect() }
     }
 
     fn toleration(&mut self) -> Toleration {
-        let operator = self.one(&[TolerationOperator::Equal, TolerationOperator::Exists]);
-        let key = self.one(&["x", "y"]);
-        let value = self.one(&["a", "b"]);
+        let operator = self.pick(&[TolerationOperator::Equal, TolerationOperator::Exists]);
+        let key = self.pick(&["x", "y"]);
+        let value = self.pick(&["a", "b"]);
         Toleration { key: key.into(), operator, value: value.into(), effect: self.maybe(Self::effect) }
     }
 
     fn selector(&mut self, keys: &[&'static str]) -> Selector {
         let requirement = |generator: &mut Self| {
-            let (_, operator) = generator.one(&Operator::ALL);
+            let (_, operator) = generator.pick(&Operator::ALL);
             let values: &[&str] = match operator {
                 Operator::In | Operator::NotIn => [&["a"][..], &["a", "b"]][generator.below(2) as usize],
                 Operator::Exists | Operator::DoesNotExist => &[],
                 Operator::Gt | Operator::Lt => &["2"],
             };
             let values = values.iter().map(|value| (*value).to_owned()).collect();
-            Requirement::new(generator.one(keys), operator, values).expect("it is sound")
+            Requirement::new(generator.pick(keys), operator, values).expect("it is sound")
         };
-        self.some(2, requirement).into_iter().collect()
+        self.random_list(2, requirement).into_iter().collect()
     }
 
     fn node_term(&mut self) -> NodeTerm {
@@ -199,8 +199,10 @@ impl World {
     fn pod_term(&mut self) -> PodTerm {
         PodTerm {
             selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
-            topology_key: self.one(&["zone", "kubernetes.io/hostname"]).to_owned(),
-            namespaces: self.maybe(|generator| vec![generator.one(&["default", "other"]).to_owned()]).unwrap_or_default(),
+            topology_key: self.pick(&["zone", "kubernetes.io/hostname"]).to_owned(),
+            namespaces: self
+                .maybe(|generator| vec![generator.pick(&["default", "other"]).to_owned()])
+                .unwrap_or_default(),
             namespace_selector: self.maybe(|generator| generator.selector(&["team"])),
             match_label_keys: self.maybe(|_| vec!["tier".to_owned()]).unwrap_or_default(),
             mismatch_label_keys: Vec::new(),
@@ -211,12 +213,12 @@ impl World {
         let policy = [NodePolicy::Honor, NodePolicy::Ignore];
         SpreadConstraint {
             max_skew: 1 + self.below(3),
-            topology_key: self.one(&["zone", "kubernetes.io/hostname"]).to_owned(),
-            when_unsatisfiable: self.one(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
+            topology_key: self.pick(&["zone", "kubernetes.io/hostname"]).to_owned(),
+            when_unsatisfiable: self.pick(&[WhenUnsatisfiable::DoNotSchedule, WhenUnsatisfiable::ScheduleAnyway]),
             selector: Some(self.selector(&["app", "tier"])).filter(|_| self.below(8) > 0),
             min_domains: self.maybe(|generator| 1 + generator.below(4)),
-            node_affinity_policy: self.one(&policy),
-            node_taints_policy: self.one(&policy),
+            node_affinity_policy: self.pick(&policy),
+            node_taints_policy: self.pick(&policy),
             match_label_keys: self.maybe(|_| vec!["tier".to_owned()]).unwrap_or_default(),
             optional: self.below(3) == 0,
         }
@@ -224,7 +226,7 @@ impl World {
 
     fn pod(&mut self) -> PodTemplate {
         let container = |generator: &mut Self| Container {
-            image: generator.one(&["web", "db:1"]).to_owned(),
+            image: generator.pick(&["web", "db:1"]).to_owned(),
             requests: generator.quantities([200, 500, 1]),
             ..Container::default()
         };
@@ -236,21 +238,22 @@ impl World {
         if self.shape == Shape::Resources {
             return pod;
         }
-        pod.tolerations = self.some(2, Self::toleration);
+        pod.tolerations = self.random_list(2, Self::toleration);
         pod.node_selector = self.maybe(|generator| generator.labels(&["zone"])).unwrap_or_default();
         pod.node_name = (self.below(12) == 0).then(|| format!("n{}", self.below(8)));
-        let required = self.maybe(|generator| generator.some(3, Self::node_term));
-        pod.node_affinity = NodeAffinity { required, preferred: self.some(3, |generator| generator.weighted(Self::node_term)) };
+        let required = self.maybe(|generator| generator.random_list(3, Self::node_term));
+        pod.node_affinity =
+            NodeAffinity { required, preferred: self.random_list(3, |generator| generator.weighted(Self::node_term)) };
         if self.shape == Shape::Nodes {
             return pod;
         }
-        pod.namespace = self.one(&["default", "other"]).to_owned();
+        pod.namespace = self.pick(&["default", "other"]).to_owned();
         pod.labels = self.labels(&["app", "tier"]);
-        pod.affinity = self.maybe(|generator| generator.some(2, Self::pod_term)).unwrap_or_default();
-        pod.anti_affinity = self.maybe(|generator| generator.some(2, Self::pod_term)).unwrap_or_default();
-        pod.preferred_affinity = self.some(1, |generator| generator.weighted(Self::pod_term));
-        pod.preferred_anti_affinity = self.some(1, |generator| generator.weighted(Self::pod_term));
-        pod.spread = self.maybe(|generator| generator.some(2, Self::constraint)).unwrap_or_default();
+        pod.affinity = self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
+        pod.anti_affinity = self.maybe(|generator| generator.random_list(2, Self::pod_term)).unwrap_or_default();
+        pod.preferred_affinity = self.random_list(1, |generator| generator.weighted(Self::pod_term));
+        pod.preferred_anti_affinity = self.random_list(1, |generator| generator.weighted(Self::pod_term));
+        pod.spread = self.maybe(|generator| generator.random_list(2, Self::constraint)).unwrap_or_default();
         pod
     }
 }

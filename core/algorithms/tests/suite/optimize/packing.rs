@@ -8,15 +8,15 @@ use switchyard_algorithms::optimize::min_cost::{self, Node};
 use switchyard_algorithms::optimize::{Budget, bin_packing, makespan, vector_packing};
 
 /// Returns the minimum number of bins, by trying every item in every open bin and in a new one.
-/*>>brute_force_bins*/ fn fewest(items: &[Vec<u64>], free: &mut Vec<Vec<u64>>, capacity: &[u64]) -> usize {
+fn brute_force_bins(items: &[Vec<u64>], free: &mut Vec<Vec<u64>>, capacity: &[u64]) -> usize {
     let Some((item, rest)) = items.split_first() else { return free.len() };
     free.push(capacity.iter().zip(item).map(|(capacity, demand)| capacity - demand).collect());
-    let mut best = fewest(rest, free, capacity);
+    let mut best = brute_force_bins(rest, free, capacity);
     free.pop();
     for bin in 0..free.len() {
         if item.iter().zip(&free[bin]).all(|(demand, free)| demand <= free) {
             free[bin].iter_mut().zip(item).for_each(|(free, demand)| *free -= demand);
-            best = best.min(fewest(rest, free, capacity));
+            best = best.min(brute_force_bins(rest, free, capacity));
             free[bin].iter_mut().zip(item).for_each(|(free, demand)| *free += demand);
         }
     }
@@ -24,7 +24,7 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, makespan, vector_pack
 }
 
 /// Returns the minimum cost, by trying every placement.
-/*>>brute_force_cost*/ fn least_cost(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)]) -> Option<u64> {
+fn brute_force_cost(nodes: &[Node], items: &[Vec<u64>], conflicts: &[(usize, usize)]) -> Option<u64> {
     let placements = nodes.len().pow(items.len() as u32);
     let cost = |mut number: usize| {
         let node_of: Vec<usize> = items
@@ -48,11 +48,11 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, makespan, vector_pack
     if nodes.is_empty() { items.is_empty().then_some(0) } else { (0..placements).filter_map(cost).min() }
 }
 
-/*>>brute_force_makespan*/ fn least_makespan(lengths: &[u64], loads: &mut [u64]) -> u64 {
+fn brute_force_makespan(lengths: &[u64], loads: &mut [u64]) -> u64 {
     let Some((length, rest)) = lengths.split_first() else { return loads.iter().copied().max().unwrap_or(0) };
     let tried = (0..loads.len()).map(|machine| {
         loads[machine] += length;
-        let makespan = least_makespan(rest, loads);
+        let makespan = brute_force_makespan(rest, loads);
         loads[machine] -= length;
         makespan
     });
@@ -77,7 +77,7 @@ fn is_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
         })
 }
 
-/*>>scalar_sizes*/ fn flat(items: &[Vec<u64>]) -> Vec<u64> {
+fn scalar_sizes(items: &[Vec<u64>]) -> Vec<u64> {
     items.iter().map(|item| item[0]).collect()
 }
 
@@ -86,8 +86,8 @@ proptest! {
 
     #[test]
     fn bin_packing_agrees_with_brute_force((capacity, items) in vectors(1, 9)) {
-        let expected = fewest(&items, &mut Vec::new(), &capacity);
-        let found = bin_packing::search(capacity[0], &flat(&items), Budget::SECONDS).unwrap();
+        let expected = brute_force_bins(&items, &mut Vec::new(), &capacity);
+        let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap();
         let best = found.optimum().unwrap();
         prop_assert_eq!(best.value, expected as i64);
         prop_assert_eq!(bins(&best.answer), expected);
@@ -98,25 +98,25 @@ proptest! {
     #[test]
     fn fit_heuristics_stay_within_their_proven_bounds((capacity, items) in vectors(1, 25)) {
         let needed = |fit, order| bins(&pack(&items, &capacity, fit, order).unwrap());
-        let found = bin_packing::search(capacity[0], &flat(&items), Budget::SECONDS).unwrap();
+        let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap();
         let optimum = found.optimum().unwrap().value as usize;
         prop_assert!(needed(Fit::First, Order::Given) <= 17 * optimum / 10);
         prop_assert!(needed(Fit::Best, Order::Given) <= 17 * optimum / 10);
         prop_assert!(9 * needed(Fit::First, Order::DecreasingSum) <= 11 * optimum + 6);
         prop_assert!(items.is_empty() || needed(Fit::Next, Order::Given) < 2 * optimum);
         prop_assert!(items.is_empty() || needed(Fit::Worst, Order::Given) < 2 * optimum);
-        let total: u64 = flat(&items).iter().sum();
-        let above_half = flat(&items).iter().filter(|&&item| 2 * item > capacity[0]).count();
+        let total: u64 = scalar_sizes(&items).iter().sum();
+        let above_half = scalar_sizes(&items).iter().filter(|&&item| 2 * item > capacity[0]).count();
         prop_assert!(optimum >= total.div_ceil(capacity[0]) as usize);
         prop_assert!(optimum >= above_half);
-        prop_assert!(bin_packing::martello_toth_bound(capacity[0], &flat(&items)) <= optimum);
-        prop_assert!(bin_packing::area_bound(capacity[0], &flat(&items)) <= optimum);
+        prop_assert!(bin_packing::martello_toth_bound(capacity[0], &scalar_sizes(&items)) <= optimum);
+        prop_assert!(bin_packing::area_bound(capacity[0], &scalar_sizes(&items)) <= optimum);
     }
 
     #[test]
     fn a_search_for_bins_that_gives_up_has_a_packing_and_a_bound((capacity, items) in vectors(1, 25), steps in 0..20_000_u64) {
-        let optimum = bin_packing::search(capacity[0], &flat(&items), Budget::SECONDS).unwrap().bound;
-        let found = bin_packing::search(capacity[0], &flat(&items), Budget(steps)).unwrap();
+        let optimum = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap().bound;
+        let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget(steps)).unwrap();
         let best = found.best.as_ref().unwrap();
         prop_assert!(is_packing(&capacity, &items, &best.answer));
         prop_assert!(found.bound <= optimum);
@@ -126,7 +126,7 @@ proptest! {
 
     #[test]
     fn vector_packing_agrees_with_brute_force((capacity, items) in (1..4_usize).prop_flat_map(|resources| vectors(resources, 8))) {
-        let expected = fewest(&items, &mut Vec::new(), &capacity);
+        let expected = brute_force_bins(&items, &mut Vec::new(), &capacity);
         let found = vector_packing::search(&capacity, &items, Budget::SECONDS).unwrap();
         let best = found.optimum().unwrap();
         prop_assert_eq!(best.value, expected as i64);
@@ -152,7 +152,7 @@ proptest! {
     ) {
         let nodes: Vec<Node> = nodes.into_iter().map(|(capacity, cost)| Node { capacity, cost }).collect();
         let conflicts: Vec<_> = pairs.into_iter().filter(|&(a, b)| a != b && a.max(b) < items.len()).collect();
-        let expected = least_cost(&nodes, &items, &conflicts);
+        let expected = brute_force_cost(&nodes, &items, &conflicts);
         let found = min_cost::search(&nodes, &items, &conflicts, Budget::SECONDS);
         prop_assert!(found.proved);
         prop_assert_eq!(found.best.as_ref().map(|best| best.value as u64), expected);
@@ -172,7 +172,7 @@ proptest! {
     fn makespan_agrees_with_brute_force(lengths in vec(0..60_u64, 0..9), machines in 1..4_usize) {
         let found = makespan::search(machines, &lengths, Budget::SECONDS);
         let best = found.optimum().unwrap();
-        prop_assert_eq!(best.value as u64, least_makespan(&lengths, &mut vec![0; machines]));
+        prop_assert_eq!(best.value as u64, brute_force_makespan(&lengths, &mut vec![0; machines]));
         let load = |machine: usize| best.answer.iter().zip(&lengths).filter(|(assigned, _)| **assigned == machine).map(|(_, length)| length).sum::<u64>();
         prop_assert_eq!((0..machines).map(load).max(), Some(best.value as u64));
     }

@@ -9,7 +9,7 @@ use switchyard_algorithms::optimize::generalized_assignment;
 use switchyard_algorithms::optimize::knapsack::knapsack;
 use switchyard_algorithms::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
 
-/*>>subset_sums*/ fn sums(values: &[u64]) -> Vec<u64> {
+fn subset_sums(values: &[u64]) -> Vec<u64> {
     (0..1_usize << values.len())
         .map(|set| values.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1).map(|(_, value)| value).sum())
         .collect()
@@ -25,7 +25,7 @@ fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
 }
 
 /// Returns the minimum cost of assigning all jobs to agents, by brute force.
-/*>>brute_force_cost*/ fn least(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
+fn brute_force_cost(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64]) -> Option<i64> {
     let agents = capacity.len();
     let jobs = cost[0].len();
     let value = |mut number: usize| {
@@ -80,7 +80,7 @@ proptest! {
         let weights: Vec<u64> = items.iter().map(|item| item.0).collect();
         let profits: Vec<u64> = items.iter().map(|item| if profit_mode == 0 { item.0 + 3 } else { item.1 }).collect();
         let capacity = weights.iter().sum::<u64>() * percent / 100;
-        let (weight_of, profit_of) = (sums(&weights), sums(&profits));
+        let (weight_of, profit_of) = (subset_sums(&weights), subset_sums(&profits));
         let expected = weight_of.iter().zip(&profit_of).filter(|(weight, _)| **weight <= capacity).map(|(_, profit)| *profit).max();
         let found = knapsack(capacity, &weights, &profits, Budget::SECONDS);
         let best = found.optimum().unwrap();
@@ -120,7 +120,7 @@ proptest! {
     ) {
         let found = generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS);
         prop_assert!(found.proved);
-        prop_assert_eq!(found.best.as_ref().map(|best| best.value), least(&cost, &load, &capacity));
+        prop_assert_eq!(found.best.as_ref().map(|best| best.value), brute_force_cost(&cost, &load, &capacity));
         for (agent, &capacity) in capacity.iter().enumerate() {
             let taken = found.best.iter().flat_map(|best| best.answer.iter().enumerate().filter(|(_, assigned)| **assigned == agent));
             prop_assert!(taken.map(|(job, _)| load[agent][job]).sum::<u64>() <= capacity);

@@ -14,8 +14,8 @@ fn brute_force(jobs: &Jobs, next_step: &mut [usize], job_ready: &mut [u64], mach
     for job in 0..jobs.len() {
         let Some(&Operation { machine, time }) = jobs[job].get(next_step[job]) else { continue };
         let job_time = job_ready[job];
-let machine_time = machine_ready[machine];
-let end = if time == 0 { job_time } else { job_time.max(machine_time) + time };
+        let machine_time = machine_ready[machine];
+        let end = if time == 0 { job_time } else { job_time.max(machine_time) + time };
         next_step[job] += 1;
         job_ready[job] = end;
         if time > 0 {
@@ -24,7 +24,7 @@ let end = if time == 0 { job_time } else { job_time.max(machine_time) + time };
         best = best.min(brute_force(jobs, next_step, job_ready, machine_ready));
         next_step[job] -= 1;
         job_ready[job] = job_time;
-machine_ready[machine] = machine_time;
+        machine_ready[machine] = machine_time;
     }
     if best == u64::MAX { job_ready.iter().copied().max().unwrap_or(0) } else { best }
 }

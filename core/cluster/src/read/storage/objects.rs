@@ -7,7 +7,9 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::placement::{node_terms, selector};
 use switchyard_import::kubernetes::read_list;
-use switchyard_import::kubernetes::value::{annotation, at, list_at, own_labels, quantities, text_at, to_read_error};
+use switchyard_import::kubernetes::value::{
+    annotation, at, list_at, metadata_labels, quantities, text_at, to_read_error,
+};
 use switchyard_import::tree::{read, required, text};
 
 /// A claim that a pod mounts.
@@ -22,7 +24,7 @@ pub struct MountedClaim {
 
 impl MountedClaim {
     /// Reads the claim from an entry of a pod's `volumes`. Returns `None` for a volume without a claim.
-    /*>>from_volume*/ pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
+    pub fn from_volume(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
             let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
             return Ok(Some(Self { name, template: Some(Claim::template(template)?), is_ephemeral: true }));
@@ -52,8 +54,9 @@ pub struct Claim {
 }
 
 impl Claim {
-    /*>>from_yaml*/ pub fn of(node: &Node) -> Result<Self, ReadError> {
-        let size = read(node, "spec", |spec| read(spec, "resources", |resources| quantities(resources, "requests")))?.flatten();
+    pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
+        let size = read(node, "spec", |spec| read(spec, "resources", |resources| quantities(resources, "requests")))?
+            .flatten();
         Ok(Self {
             exists: true,
             volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
@@ -70,10 +73,10 @@ impl Claim {
 
     /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's templates to `Pending`.
     pub fn template(node: &Node) -> Result<Self, ReadError> {
-        Ok(Self { exists: false, is_bound: true, ..Self::of(node)? })
+        Ok(Self { exists: false, is_bound: true, ..Self::from_yaml(node)? })
     }
 
-    /*>>has_only_mode*/ pub fn has_only(&self, mode: &str) -> bool {
+    pub fn has_only_mode(&self, mode: &str) -> bool {
         self.modes == [mode]
     }
 }
@@ -96,9 +99,10 @@ pub struct Volume {
 }
 
 impl Volume {
-    /*>>from_yaml*/ pub fn of(node: &Node) -> Result<Self, ReadError> {
-        let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms)))?;
-        let labels = own_labels(node)?;
+    pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
+        let affinity =
+            read(node, "spec", |spec| read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms)))?;
+        let labels = metadata_labels(node)?;
         let size = read(node, "spec", |spec| quantities(spec, "capacity"))?;
         let reserved = |key| text_at(node, &["spec", "claimRef", key]);
         Ok(Self {
@@ -136,7 +140,7 @@ pub struct StorageClass {
 }
 
 impl StorageClass {
-    /*>>from_object*/ pub fn of(object: &Object) -> Result<Self, ReadError> {
+    pub fn from_object(object: &Object) -> Result<Self, ReadError> {
         let node = object.node;
         let expression = |entry: &Node| {
             Requirement::new(required(entry, "key", text)?, Operator::In, read_list(entry, "values", text)?)

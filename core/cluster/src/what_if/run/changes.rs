@@ -11,7 +11,7 @@ use switchyard_algorithms::kube::{Effect, NodeId};
 use switchyard_base::order;
 
 /// The time that a node is down during its upgrade, in seconds.
-/*>>RESTART_SECONDS*/ const RESTART: u64 = 120;
+const RESTART_SECONDS: u64 = 120;
 /// The node controller's default delay before a silent node is marked unreachable, in seconds.
 const MONITOR_GRACE: u64 = 50;
 /// The node controller's default interval between starting evictions on two nodes of a zone, in seconds.
@@ -31,7 +31,7 @@ impl Run<'_> {
     /// Drains and restarts a node. Returns `false` if the drain never completes.
     pub fn upgrade(&mut self, id: NodeId) -> bool {
         self.drain(&[id]) && {
-            let restarted_at = self.now + RESTART;
+            let restarted_at = self.now + RESTART_SECONDS;
             self.events.push(Reverse((restarted_at, Event::Restarted(id))));
             self.advance(&|run| run.now >= restarted_at)
         }
@@ -58,10 +58,12 @@ impl Run<'_> {
             let tainted_at = MONITOR_GRACE + EVICTION_INTERVAL * u64::from(*lost_in_zone);
             *lost_in_zone += 1;
             for index in self.movable_pods(*id) {
-                self.pods[index].is_cut_off = true;
+                self.pods[index].is_unreachable = true;
                 self.set_phase(index, Phase::Unready);
                 match self.pods[index].pod.toleration_seconds {
-                    Some(seconds) => self.events.push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index)))),
+                    Some(seconds) => {
+                        self.events.push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index))))
+                    }
                     None => self.setbacks.push((SetbackKind::Lost, index, Phrase::ToleratesLoss.with(&[]))),
                 }
             }
@@ -72,7 +74,8 @@ impl Run<'_> {
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;
-        let is_replica = |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
+        let is_replica =
+            |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
         let mut existing: Vec<usize> = (0..pods.len()).filter(|index| is_replica(&pods[*index])).collect();
         order::sort_by_key(&mut existing, |index| {
             let pod = &pods[*index];
@@ -87,7 +90,8 @@ impl Run<'_> {
         let pods = &self.snapshot.pods;
         self.availability.scaled_workload = next.workload;
         existing.iter().skip(replicas).for_each(|index| self.delete(*index));
-        let is_free = |ordinal: &u32| existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err();
+        let is_free =
+            |ordinal: &u32| existing.binary_search_by_key(&Some(*ordinal), |index| pods[*index].ordinal).is_err();
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
         for (number, pod) in (existing.len()..replicas).zip(workload.future_pods()) {
             let name = format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);

@@ -7,7 +7,7 @@ pub struct Eviction {
     /// The sequence number of the request. Evictions are tried and reported in this order.
     serial: u32,
     /// The pod's index in the run.
-    /*>>pod_index*/ pub place: usize,
+    pub pod_index: usize,
 }
 
 pub struct Evictions {
@@ -23,7 +23,7 @@ impl Evictions {
     }
 
     pub fn request(&mut self, pod_index: usize) {
-        self.due.push(Eviction { serial: self.request_count, place: pod_index });
+        self.due.push(Eviction { serial: self.request_count, pod_index });
         self.request_count += 1;
     }
 
@@ -59,10 +59,11 @@ mod tests {
 
     #[test]
     fn only_the_evictions_of_changed_budgets_are_tried_again_in_the_order_of_their_requests() {
-        let pod_indices = |evictions: Vec<Eviction>| evictions.iter().map(|eviction| eviction.place).collect::<Vec<_>>();
+        let pod_indices =
+            |evictions: Vec<Eviction>| evictions.iter().map(|eviction| eviction.pod_index).collect::<Vec<_>>();
         let mut evictions = Evictions::new(3);
         (0..6).rev().for_each(|pod_index| evictions.request(pod_index));
-        evictions.take_due().into_iter().for_each(|eviction| evictions.refuse(eviction, eviction.place % 3));
+        evictions.take_due().into_iter().for_each(|eviction| evictions.refuse(eviction, eviction.pod_index % 3));
         assert!(evictions.take_due().is_empty());
         evictions.on_budget_change(0);
         evictions.on_budget_change(2);

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::detail::Detail;
-use crate::filter::Alike;
+use crate::filter::RejectionGroup;
 use crate::node::short_key;
 use crate::obstacle::Obstacles;
 use crate::pod::{Controller, Phase, Pod, not_created};
@@ -25,13 +25,13 @@ pub struct Caveats {
 /// The number of ready pods over time, excluding daemon pods.
 pub struct Availability {
     curve: Vec<(u64, usize)>,
-    workloads: Vec<Serving>,
+    workloads: Vec<WorkloadAvailability>,
     /// The workload whose replicas the change sets.
     pub scaled_workload: Option<usize>,
 }
 
 #[derive(Clone, Default)]
-/*>>WorkloadAvailability*/ struct Serving {
+struct WorkloadAvailability {
     ready: usize,
     /// The time at which the workload lost its last ready pod, or `None` if no outage is in progress.
     down_since: Option<u64>,
@@ -39,13 +39,17 @@ pub struct Availability {
 }
 
 impl Availability {
-    /*>>from_snapshot*/ pub fn of(snapshot: &Snapshot) -> Self {
+    pub fn from_snapshot(snapshot: &Snapshot) -> Self {
         let mut availability = Self {
             curve: vec![(0, 0)],
-            workloads: vec![Serving::default(); snapshot.workloads.len()],
+            workloads: vec![WorkloadAvailability::default(); snapshot.workloads.len()],
             scaled_workload: None,
         };
-        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| availability.record_change(0, pod, 1));
+        snapshot
+            .pods
+            .iter()
+            .filter(|pod| pod.phase == Phase::Ready)
+            .for_each(|pod| availability.record_change(0, pod, 1));
         availability.curve.drain(..availability.curve.len() - 1);
         availability
     }
@@ -74,7 +78,9 @@ impl Availability {
             .map(|(_, workload)| Phrase::DownForGood.with(&[&workload.name]));
         let temporary = workloads().filter(|(serving, _)| serving.down_since.is_none() && serving.downtime > 0);
         permanent
-            .chain(temporary.map(|(serving, workload)| Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])))
+            .chain(
+                temporary.map(|(serving, workload)| Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])),
+            )
             .collect()
     }
 }
@@ -97,8 +103,9 @@ impl Run<'_> {
 
     /// Returns the reason why `pod` does not reach the scheduler.
     fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
-        let awaits_predecessor =
-            self.ahead_of(pod).map(|predecessor| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)]));
+        let awaits_predecessor = self
+            .unready_predecessor(pod)
+            .map(|predecessor| not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)]));
         awaits_predecessor.or_else(|| pod.hold_reason.clone()).or_else(|| quota::first_refusal(&self.quotas, pod))
     }
 
@@ -108,10 +115,14 @@ impl Run<'_> {
             .evictions
             .remaining()
             .iter()
-            .map(|eviction| (SetbackKind::Blocked, eviction.place, budget::refusal(&self.budgets, pod(&eviction.place))))
+            .map(|eviction| {
+                (SetbackKind::Blocked, eviction.pod_index, budget::refusal(&self.budgets, pod(&eviction.pod_index)))
+            })
             .collect();
         problems.extend(
-            self.uncreated.iter().filter_map(|index| Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))),
+            self.uncreated
+                .iter()
+                .filter_map(|index| Some((SetbackKind::Pending, *index, self.hold_reason(pod(index))?))),
         );
         // A pod that was already pending is reported only if it belongs to the scaled workload.
         let is_setback = |index: &&usize| {
@@ -119,15 +130,17 @@ impl Run<'_> {
                 self.availability.scaled_workload.is_some() && pod(index).workload == self.availability.scaled_workload;
             pod(index).is_unscheduled() && (**index >= self.snapshot.pods.len() || is_scaled)
         };
-        let held = (0..self.snapshot.pods.len()).filter(|index| is_setback(&index) && !self.snapshot.is_uncreated(pod(index)));
+        let held =
+            (0..self.snapshot.pods.len()).filter(|index| is_setback(&index) && !self.snapshot.is_uncreated(pod(index)));
         problems.extend(held.filter_map(|index| Some((SetbackKind::Pending, index, pod(&index).hold_reason.clone()?))));
         let name = |id: PodId| pod(&self.pod_indices[id.0 as usize]).name.as_str();
         for (template, waiting) in
             self.queue.pods_by_template().filter(|(_, waiting)| waiting.iter().any(|index| is_setback(&index)))
         {
             let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&waiting[0]), pod_name: &name };
-            let cause = obstacles.cause(&Alike::all(&self.scheduler, *template));
-            problems.extend(waiting.iter().filter(is_setback).map(|index| (SetbackKind::Pending, *index, cause.clone())));
+            let cause = obstacles.cause(&RejectionGroup::all(&self.scheduler, *template));
+            problems
+                .extend(waiting.iter().filter(is_setback).map(|index| (SetbackKind::Pending, *index, cause.clone())));
         }
         let mut setbacks = Vec::<Setback>::new();
         let mut group_by_cause = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! Pods that are yet to be created: what admission adds to them, and what it refuses.
 
-use super::{Edit, cause, cluster, file, node, object, pod, said, workload};
+use super::{Edit, cause, cluster, file, joined_text, node, object, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Fits};
 
@@ -13,7 +13,7 @@ fn quota(hard: Value) -> Value {
     object("ResourceQuota", "team").spec("hard", hard)
 }
 
-/*>>limit_range*/ fn range(limit: Value) -> Value {
+fn limit_range(limit: Value) -> Value {
     object("LimitRange", "usual").spec("limits", json!([limit]))
 }
 
@@ -21,9 +21,9 @@ fn quota(hard: Value) -> Value {
 fn fits_accounts_for_what_admission_adds_to_a_new_pod() {
     let web = || pod("web", "", 250, 64);
     let pod_level_limits = web().spec("containers", json!([{}])).spec("resources", json!({"limits": {"cpu": 2}}));
-    let sandbox = object("RuntimeClass", "sandbox").at(&["overhead", "podFixed", "cpu"], json!("250m"));
+    let sandbox = object("RuntimeClass", "sandbox").with_field(&["overhead", "podFixed", "cpu"], json!("250m"));
     let huge = web().spec("containers", json!([{"resources": {"limits": {"hugepages-2Mi": "2Mi"}}}]));
-    let pages = node("n1", 4, 8).at(&["status", "allocatable", "hugepages-2Mi"], json!("80Mi"));
+    let pages = node("n1", 4, 8).with_field(&["status", "allocatable", "hugepages-2Mi"], json!("80Mi"));
     let scoped = |scope| quota(json!({"pods": 1})).spec("scopes", json!([scope]));
     for (extra, new_pod, count) in [
         (vec![], pod_level_limits, 2),
@@ -49,10 +49,14 @@ fn a_refused_pod_does_not_fit() {
             web().spec("initContainers", json!([{"name": "prepare"}])),
             "The container prepare does not.",
         ),
-        (range(json!({"min": {"cpu": 1}})), web(), "to request at least 1 cpu"),
-        (range(json!({"type": "Pod", "max": {"cpu": 1}})), web(), "requires Pod to have a limit of at most 1 cpu"),
-        (range(json!({"default": {"cpu": "100m"}})), web(), "asks for 250m cpu, and its limit is 100m"),
-        (range(json!({"default": {"cpu": 1}, "maxLimitRequestRatio": {"cpu": 2}})), web(), "too far above"),
+        (limit_range(json!({"min": {"cpu": 1}})), web(), "to request at least 1 cpu"),
+        (
+            limit_range(json!({"type": "Pod", "max": {"cpu": 1}})),
+            web(),
+            "requires Pod to have a limit of at most 1 cpu",
+        ),
+        (limit_range(json!({"default": {"cpu": "100m"}})), web(), "asks for 250m cpu, and its limit is 100m"),
+        (limit_range(json!({"default": {"cpu": 1}, "maxLimitRequestRatio": {"cpu": 2}})), web(), "too far above"),
         (
             object("PriorityClass", "high"),
             web().spec("priorityClassName", json!("hihg")),
@@ -95,16 +99,17 @@ fn replacement_pod_is_readmitted_and_may_use_a_newer_template() {
     let larger = workload("StatefulSet", &pod("db", "", 3_000, 64), 1);
     assert!(drained(larger.clone()).setbacks[0].cause.text.starts_with("It asks for 3 cpu"));
     assert_eq!(drained(larger.spec("updateStrategy", json!({"rollingUpdate": {"partition": 1}}))).setbacks, []);
-    assert!(drained(range(json!({"min": {"cpu": 2}}))).setbacks[0].cause.text.contains("LimitRange usual"));
-    let pinned = drained(workload("StatefulSet", &db_pod, 1).at(&["spec", "template", "spec", "nodeName"], json!("n1")));
-    assert!(said(&pinned.summary).ends_with("The drained nodes are not empty: default/db-0 came back."));
+    assert!(drained(limit_range(json!({"min": {"cpu": 2}}))).setbacks[0].cause.text.contains("LimitRange usual"));
+    let pinned =
+        drained(workload("StatefulSet", &db_pod, 1).with_field(&["spec", "template", "spec", "nodeName"], json!("n1")));
+    assert!(joined_text(&pinned.summary).ends_with("The drained nodes are not empty: default/db-0 came back."));
 }
 
 #[test]
 fn a_rollout_that_a_quota_refuses_is_pending() {
     let failure = json!([{"type": "ReplicaFailure", "status": "True", "message": "exceeded quota"}]);
     let web = workload("Deployment", &pod("web", "", 8_000, 64), 1);
-    let web = web.at(&["status"], json!({"replicas": 1, "conditions": failure}));
+    let web = web.with_field(&["status"], json!({"replicas": 1, "conditions": failure}));
     let items = [node("n1", 16, 8), pod("web-1", "n1", 1_000, 64).deployed(), web, quota(json!({"cpu": 4}))];
     assert_eq!(cluster(&items).overview().pending[0].pod, "default/deployment/web");
     assert!(cause(&items, "web").ends_with("of which 1 is used, and it needs 8."));

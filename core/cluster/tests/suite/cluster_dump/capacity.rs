@@ -40,26 +40,26 @@ fn repack_frees_the_least_used_drainable_node() {
 }
 
 /// A random cluster, with the data that the property tests need. Nodes are named `n0`, `n1`, ..., and apps `app0`, `app1`, ...
-/*>>RandomCluster*/ struct Drawn {
+struct RandomCluster {
     items: Vec<Value>,
     /// The millicores and mebibytes that each node has free.
     free: Vec<[i64; 2]>,
     pods: Vec<Placed>,
     /// Number of pods of each app that must stay ready.
-    /*>>min_ready*/ least: Vec<usize>,
+    min_ready: Vec<usize>,
 }
 
 struct Placed {
     app: usize,
     node: usize,
     /// The requested millicores and mebibytes.
-    /*>>requests*/ asks: [i64; 2],
+    requests: [i64; 2],
     is_ready: bool,
 }
 
 /// Generates a random cluster. The pods of app 0 have an anti-affinity to each other.
-/*>>random_cluster*/ fn draw(rng: &mut Rng) -> Drawn {
-    let mut generated = Drawn { items: Vec::new(), free: Vec::new(), pods: Vec::new(), least: Vec::new() };
+fn random_cluster(rng: &mut Rng) -> RandomCluster {
+    let mut generated = RandomCluster { items: Vec::new(), free: Vec::new(), pods: Vec::new(), min_ready: Vec::new() };
     for index in 0..3 + rng.below(5) {
         let cores = 2 + rng.below(6);
         let gibibytes = 2 + rng.below(10);
@@ -79,17 +79,17 @@ struct Placed {
             }
             let ready = json!([{"type": "Ready", "status": if is_ready { "True" } else { "False" }}]);
             let pod = pod(&format!("{name}-{}", generated.pods.len()), &format!("n{node}"), requests[0], requests[1]);
-            let pod = pod.at(&["status", "conditions"], ready);
+            let pod = pod.with_field(&["status", "conditions"], ready);
             generated.items.push(if app == 0 { pod.avoiding(&name) } else { pod });
             (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
-            generated.pods.push(Placed { app, node, asks: requests.map(|amount| amount as i64), is_ready });
+            generated.pods.push(Placed { app, node, requests: requests.map(|amount| amount as i64), is_ready });
         }
         let replicas = generated.pods.iter().filter(|pod| pod.app == app).count();
         let slack = rng.below(3) as usize;
-        generated.least.push(replicas.saturating_sub(slack));
+        generated.min_ready.push(replicas.saturating_sub(slack));
         generated.items.push(match rng.below(2) {
             0 => budget(&name, "maxUnavailable", json!(slack)),
-            _ => budget(&name, "minAvailable", json!(generated.least[app])),
+            _ => budget(&name, "minAvailable", json!(generated.min_ready[app])),
         });
     }
     generated
@@ -100,9 +100,12 @@ fn fits_count_equals_repeated_placement() {
     let mut total = 0;
     for seed in 0..48 {
         let mut rng = Rng::stream(seed, "fits");
-        let mut items = draw(&mut rng).items;
+        let mut items = random_cluster(&mut rng).items;
         let requests = [700 + rng.below(1_500), 500 + rng.below(2_500)];
-        let new_pod = |number: usize, node_name: &str| match (seed % 4, pod(&format!("new-{number}"), node_name, requests[0], requests[1])) {
+        let new_pod = |number: usize, node_name: &str| match (
+            seed % 4,
+            pod(&format!("new-{number}"), node_name, requests[0], requests[1]),
+        ) {
             (0, pod) => pod,
             (1, pod) => pod.avoiding("new"),
             (2, pod) => pod.spread_by_zone("new"),
@@ -127,13 +130,13 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
     let mut moves = 0;
     let mut blocked = 0;
     for seed in 0..500 {
-        let Drawn { items, mut free, mut pods, least: min_ready } = draw(&mut Rng::stream(seed, "repack"));
+        let RandomCluster { items, mut free, mut pods, min_ready } = random_cluster(&mut Rng::stream(seed, "repack"));
         let repack = cluster(&items).repack();
         let mut now = 0;
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
             let index = number(&step.pod);
             let to = number(&step.to);
-            let Placed { app, asks: requests, is_ready, .. } = pods[index];
+            let Placed { app, requests, is_ready, .. } = pods[index];
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
             pods[index].is_ready = false;
             let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
@@ -142,7 +145,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
             // An unready pod does not necessarily become ready on another node.
-            pods[index] = Placed { app, node: to, asks: requests, is_ready };
+            pods[index] = Placed { app, node: to, requests, is_ready };
             now = step.ready;
             moves += 1;
         }

@@ -1,16 +1,20 @@
 //! Tests of the explanation of a pending pod and of its remedies.
 
-use super::{Edit, REQUIRED, ZONE, cause, cluster, example, node, object, pod, said};
+use super::{Edit, REQUIRED, ZONE, cause, cluster, example, joined_text, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::Explanation;
 
 /// Formats each remedy as `change → node`.
 fn remedies(explanation: &Explanation) -> Vec<String> {
-    explanation.remedies.iter().map(|remedy| format!("{} → {}", remedy.change, remedy.node.as_deref().unwrap_or("new"))).collect()
+    explanation
+        .remedies
+        .iter()
+        .map(|remedy| format!("{} → {}", remedy.change, remedy.node.as_deref().unwrap_or("new")))
+        .collect()
 }
 
 #[track_caller]
-/*>>assert_explanation*/ fn explains(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
+fn assert_explanation(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
     let explanation = cluster(items).why(name).unwrap();
     assert_eq!(explanation.cause.text.as_str(), cause);
     assert!(!explanation.schedulable);
@@ -20,11 +24,15 @@ fn remedies(explanation: &Explanation) -> Vec<String> {
 #[test]
 fn explanation_names_the_zone_that_the_spread_requires() {
     let explanation = example().why("checkout-6").unwrap();
-    assert_eq!(explanation.cause.text, "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c.");
-    assert_eq!(said(&explanation.about), "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes.");
+    assert_eq!(
+        explanation.cause.text,
+        "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c."
+    );
+    assert_eq!(joined_text(&explanation.about), "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes.");
     // One node is cordoned, two have a taint, six lack CPU, and none of the other three lacks memory.
     assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
-    let zone_c_bars: Vec<_> = explanation.zones[2].bars.iter().map(|bar| (bar.passed, bar.found.as_str(), bar.replicas)).collect();
+    let zone_c_bars: Vec<_> =
+        explanation.zones[2].bars.iter().map(|bar| (bar.passed, bar.found.as_str(), bar.replicas)).collect();
     assert_eq!(zone_c_bars, [(2, "1.6", 0), (2, "1.4", 1), (1, "gpu", 0), (0, "", 0)]);
     let expected = [
         "Ask for 1.6 cpu instead of 2 cpu → c1",
@@ -39,7 +47,7 @@ fn explanation_names_the_zone_that_the_spread_requires() {
 
 #[test]
 fn a_pod_larger_than_every_node_needs_a_larger_one() {
-    explains(
+    assert_explanation(
         &[node("n1", 4, 8), node("n2", 2, 8), pod("big-1", "", 6_000, 1_024)],
         "big-1",
         "It asks for 6 cpu, but the largest node that it may use has 4 allocatable.",
@@ -50,7 +58,8 @@ fn a_pod_larger_than_every_node_needs_a_larger_one() {
 #[test]
 fn free_cpu_and_memory_on_different_nodes_do_not_fit_a_pod() {
     let full = [pod("a-1", "n1", 3_500, 1_024), pod("b-1", "n2", 500, 7_168)];
-    let snapshot = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]].concat());
+    let snapshot =
+        cluster(&[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]].concat());
     let explanation = snapshot.why("web").unwrap();
     let cause = "It asks for 2Gi memory, but the 1 node that passes the earlier filters has at most 1Gi free (n2).";
     assert_eq!(explanation.cause.text, cause);
@@ -60,7 +69,7 @@ fn free_cpu_and_memory_on_different_nodes_do_not_fit_a_pod() {
 #[test]
 fn the_only_node_with_the_label_has_a_taint() {
     let fast = node("n2", 4, 8).label("disk", "ssd").spec("taints", json!([{"key": "db", "effect": "NoSchedule"}]));
-    explains(
+    assert_explanation(
         &[node("n1", 4, 8), fast, pod("web-1", "", 100, 64).spec("nodeSelector", json!({"disk": "ssd"}))],
         "web-1",
         "Only 1 node has the labels that it asks for, and it does not tolerate db there. n2 has the taint db:NoSchedule.",
@@ -70,8 +79,8 @@ fn the_only_node_with_the_label_has_a_taint() {
 
 #[test]
 fn three_replicas_that_avoid_each_other_need_three_nodes() {
-    let pods =
-        [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")].map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
+    let pods = [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")]
+        .map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
     let explanation = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
     assert_eq!(
         explanation.cause.text,
@@ -94,13 +103,15 @@ fn a_volume_ties_a_pod_to_its_zone() {
     ];
     let cause = "Its claim data ties it to 1 node. The volume disk of the claim data needs topology.kubernetes.io/zone=b, \
                  which a1 does not match. b1 is cordoned.";
-    explains(&items, "db-0", cause, &["Uncordon b1 → b1", "Add a node like b1 (b) → new"]);
+    assert_explanation(&items, "db-0", cause, &["Uncordon b1 → b1", "Add a node like b1 (b) → new"]);
 }
 
 #[test]
 fn a_host_port_is_taken_once_on_a_node() {
-    let listening = |name, node_name| pod(name, node_name, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
-    let explanation = cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
+    let listening =
+        |name, node_name| pod(name, node_name, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
+    let explanation =
+        cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
     assert_eq!(
         explanation.cause.text,
         "It may go to 1 node, but the host port 443/TCP is taken there. On n1, edge-1 holds the port 443/TCP."
@@ -113,19 +124,25 @@ fn a_host_port_is_taken_once_on_each_address() {
         pod(name, node, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 53, "hostIP": address}]}]))
     };
     let runs = |old, new| {
-        cluster(&[node("n1", 4, 8), listening("a-1", "n1", old), listening("b-1", "", new)]).why("b-1").unwrap().schedulable
+        cluster(&[node("n1", 4, 8), listening("a-1", "n1", old), listening("b-1", "", new)])
+            .why("b-1")
+            .unwrap()
+            .schedulable
     };
     let address = "10.0.0.1";
     let other_address = "10.0.0.2";
     let wildcard = "0.0.0.0";
-    assert_eq!([runs(address, other_address), runs(address, address), runs(address, wildcard), runs(wildcard, address)], [true, false, false, false]);
+    assert_eq!(
+        [runs(address, other_address), runs(address, address), runs(address, wildcard), runs(wildcard, address)],
+        [true, false, false, false]
+    );
 }
 
 #[test]
 fn a_pod_without_a_single_remedy_gets_its_nearest_node() {
     let terms = json!([{"matchExpressions": [{"key": "disk", "operator": "In", "values": ["ssd", "nvme"]}]}]);
-    let web =
-        pod("web-1", "", 3_000, 64).at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
+    let web = pod("web-1", "", 3_000, 64)
+        .with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
     let tainted =
         |name| node(name, 2, 8).spec("taints", json!([{"key": "db", "value": "main", "effect": "NoExecute"}]));
     assert_eq!(
@@ -144,20 +161,20 @@ fn a_quota_keeps_a_replica_from_being_created() {
         object("ResourceQuota", "team").spec("hard", json!({"cpu": 2})),
     ];
     let cause = "It is not created: the quota team limits requests.cpu to 2, of which 1.5 are used, and it needs 1.5.";
-    explains(&items, "web", cause, &["Raise requests.cpu of the quota team to 3 → n1"]);
+    assert_explanation(&items, "web", cause, &["Raise requests.cpu of the quota team to 3 → n1"]);
 }
 
 #[test]
 fn a_priority_class_lets_a_pod_preempt_the_lowest() {
     let items = [
         node("n1", 4, 8),
-        object("PriorityClass", "high").at(&["value"], json!(1_000)),
+        object("PriorityClass", "high").with_field(&["value"], json!(1_000)),
         pod("api-1", "n1", 2_000, 64).spec("priority", json!(500)),
         pod("batch-1", "n1", 2_000, 64),
         pod("pay-1", "", 2_000, 64).spec("priorityClassName", json!("high")),
     ];
     let cause = "It asks for 2 cpu, but the 1 node that it may use has at most 0 free (n1).";
-    explains(
+    assert_explanation(
         &items,
         "pay-1",
         cause,
@@ -178,13 +195,17 @@ fn sidecar_request_is_added_to_later_init_containers() {
         {"restartPolicy": "Always", "resources": {"requests": {"cpu": "500m"}}},
         {"resources": {"limits": {"cpu": 2}}},
     ]);
-    let explanation = cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
-    assert_eq!(explanation.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable.");
+    let explanation =
+        cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
+    assert_eq!(
+        explanation.unwrap().cause.text,
+        "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable."
+    );
 }
 
 #[test]
 fn succeeded_pod_holds_no_resources() {
-    let done = pod("job-1", "n1", 3_000, 64).at(&["status", "phase"], json!("Succeeded"));
+    let done = pod("job-1", "n1", 3_000, 64).with_field(&["status", "phase"], json!("Succeeded"));
     let explanation = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
     assert!(explanation.schedulable);
     assert_eq!(explanation.node.as_deref(), Some("n1"));
@@ -195,14 +216,15 @@ fn many_nodes_that_fail_alike_are_one_bar() {
     let make_node = |n: u64| node(&format!("n{n}"), 1 + n % 2, 8).spec("unschedulable", json!(n < 10));
     let items: Vec<_> = (0..100).map(make_node).chain([pod("web-1", "", 3_000, 64)]).collect();
     let explanation = cluster(&items).why("web-1").unwrap();
-    let bars: Vec<_> = explanation.zones[0].bars.iter().map(|bar| (bar.nodes.len(), bar.passed, bar.found.as_str())).collect();
+    let bars: Vec<_> =
+        explanation.zones[0].bars.iter().map(|bar| (bar.nodes.len(), bar.passed, bar.found.as_str())).collect();
     assert_eq!(bars, [(90, 1, "≤2"), (10, 0, "")]);
     assert_eq!(explanation.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [90, 0]);
 }
 
 #[test]
 fn pod_name_must_match_exactly_one_pod() {
-    let pod_in = |namespace| pod("web-1", "", 100, 64).at(&["metadata", "namespace"], json!(namespace));
+    let pod_in = |namespace| pod("web-1", "", 100, 64).with_field(&["metadata", "namespace"], json!(namespace));
     let snapshot = cluster(&[node("n1", 4, 8), pod_in("red"), pod_in("blue")]);
     assert_eq!(snapshot.why("blue/web-1").unwrap().pod, "blue/web-1");
     assert_eq!(snapshot.why("web-1").unwrap_err().to_string(), "\"web-1\" is ambiguous: red/web-1, blue/web-1");

@@ -1,6 +1,6 @@
 //! Formats of a dump, and the errors for a bad one.
 
-use super::{Edit, cluster, file, list, node, object, pod, said};
+use super::{Edit, cluster, file, joined_text, list, node, object, pod};
 use serde_json::json;
 use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
 
@@ -62,7 +62,8 @@ fn overview_counts_the_pods_of_a_deployment_on_their_nodes() {
     ])
     .overview();
     assert_eq!(overview.nodes.iter().map(|node| node.count).collect::<Vec<_>>(), [1, 0, 2]);
-    let workloads: Vec<_> = overview.workloads.iter().map(|workload| (workload.name.as_str(), workload.count)).collect();
+    let workloads: Vec<_> =
+        overview.workloads.iter().map(|workload| (workload.name.as_str(), workload.count)).collect();
     assert_eq!(workloads, [("default/deployment/web", 3)]);
     assert_eq!(overview.usage[0].requested, 3_000);
     assert_eq!(overview.usage[0].allocatable, 12_000);
@@ -76,7 +77,7 @@ fn files_are_merged_and_the_later_object_wins() {
     let snapshot = Snapshot::read(&[pods, nodes, list(&[pod("web-1", "n1", 700, 64)])]).unwrap();
     assert_eq!(snapshot.overview().pods, 1);
     assert_eq!(snapshot.overview().usage[0].requested, 700);
-    assert!(said(snapshot.notes()).starts_with("1 pod is on nodes that are not in the files"));
+    assert!(joined_text(snapshot.notes()).starts_with("1 pod is on nodes that are not in the files"));
 }
 
 #[test]

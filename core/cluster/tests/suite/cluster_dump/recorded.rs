@@ -3,7 +3,7 @@
 //! Each case of `tests/recorded.json` is a random cluster as `kubectl get` printed it, a question, and what the control plane
 //! then did. Ids, unused classes and namespaces, and fields without effect on scheduling are removed; timestamps are shifted.
 
-use super::{cluster, each};
+use super::{array_items, cluster};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, listed};
@@ -27,7 +27,7 @@ fn answers_are_those_of_a_real_control_plane() {
         let name = text(&case["name"]);
         let subject = text(&case["subject"]);
         let real = &case["real"];
-        let snapshot = cluster(each(&case["items"]));
+        let snapshot = cluster(array_items(&case["items"]));
         match text(&case["question"]) {
             "why" if real["scores"].is_object() => {
                 assert_placed(name, &snapshot.why(subject).unwrap(), &real["scores"])
@@ -48,7 +48,8 @@ fn answers_are_those_of_a_real_control_plane() {
 fn assert_placed(name: &str, explanation: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
     let bars = explanation.zones.iter().flat_map(|zone| &zone.bars);
-    let mut feasible: Vec<_> = bars.filter(|bar| bar.passed >= explanation.rows.len()).flat_map(|bar| &bar.nodes).collect();
+    let mut feasible: Vec<_> =
+        bars.filter(|bar| bar.passed >= explanation.rows.len()).flat_map(|bar| &bar.nodes).collect();
     feasible.sort();
     assert_eq!(feasible, scores.keys().collect::<Vec<_>>(), "{name}: {}", explanation.cause);
     let chosen = explanation.node.as_ref().and_then(|node| scores[node].as_u64());
@@ -60,18 +61,21 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
     assert!(!explanation.schedulable, "{name}: {}", explanation.cause);
     let reasons = text(&real["message"]).split_once(": ").unwrap().1;
     for (phrase, filter_text) in FILTERS {
-        let counts = reasons.split(", ").filter(|reason| reason.contains(filter_text)).map(|reason| reason.split_once(' ').unwrap().0);
+        let counts = reasons
+            .split(", ")
+            .filter(|reason| reason.contains(filter_text))
+            .map(|reason| reason.split_once(' ').unwrap().0);
         let expected: usize = counts.map(|count| count.parse::<usize>().unwrap()).sum();
         assert_eq!(ruled_out(explanation, phrase), expected, "{name}: {reasons}: {phrase:?}");
     }
     let preempt = explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
-    let victims: Vec<&str> = each(&real["victims"]).iter().map(text).collect();
+    let victims: Vec<&str> = array_items(&real["victims"]).iter().map(text).collect();
     assert_eq!(
         preempt.map(|remedy| (remedy.node.as_deref().unwrap(), remedy.change.values[0].clone())),
         real["nominated"].as_str().map(|node| (node, listed(&victims))),
         "{name}"
     );
-    for helped in each(&real["helped"]) {
+    for helped in array_items(&real["helped"]) {
         let is_recorded_change = |change: &Sentence| json!([change.phrase, change.values]) == *helped;
         assert!(explanation.remedies.iter().any(|remedy| is_recorded_change(&remedy.change)), "{name}: {helped}");
     }
@@ -79,7 +83,11 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
 
 fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
     let before = std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
-    before.zip(&explanation.rows).filter(|(_, row)| row.title.phrase == phrase).map(|(before, row)| before - row.left).sum()
+    before
+        .zip(&explanation.rows)
+        .filter(|(_, row)| row.title.phrase == phrase)
+        .map(|(before, row)| before - row.left)
+        .sum()
 }
 
 /// Returns the pods that a drain leaves blocked, pending or lost, counted by workload: `{"blocked shop/web": 2}`.

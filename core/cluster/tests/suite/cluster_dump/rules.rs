@@ -1,6 +1,6 @@
 //! Checks that placements on dumps match Kubernetes, using the published test vectors in `oracles/kube.json` converted to objects, and the default scoring formulas on a cluster of realistic size.
 
-use super::{Edit, cluster, each, node, object, pod};
+use super::{Edit, array_items, cluster, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_algorithms::kube::Plugin;
 use switchyard_base::rng::Rng;
@@ -11,7 +11,7 @@ const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 fn vectors(plugin: &str) -> Vec<Value> {
     let documents =
         serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json")).into_iter::<Value>();
-    let cases = documents.flat_map(|document| each(&document.unwrap()["cases"]).to_vec());
+    let cases = documents.flat_map(|document| array_items(&document.unwrap()["cases"]).to_vec());
     let cases: Vec<_> = cases.filter(|case| case["plugin"] == plugin).collect();
     assert!(!cases.is_empty(), "{plugin}");
     cases
@@ -22,22 +22,22 @@ fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 fn labelled(nodes: &Value) -> impl Iterator<Item = Value> {
-    entries(nodes).map(|(name, labels)| node(name, 4, 8).at(&["metadata", "labels"], labels.clone()))
+    entries(nodes).map(|(name, labels)| node(name, 4, 8).with_field(&["metadata", "labels"], labels.clone()))
 }
 
 /// Builds a pod that requests no resources.
-/*>>pod_without_requests*/ fn small(name: &str, node_name: &Value, labels: &Value) -> Value {
-    pod(name, node_name.as_str().unwrap_or(""), 0, 0).at(&["metadata", "labels"], labels.clone())
+fn pod_without_requests(name: &str, node_name: &Value, labels: &Value) -> Value {
+    pod(name, node_name.as_str().unwrap_or(""), 0, 0).with_field(&["metadata", "labels"], labels.clone())
 }
 
 fn selector(requirements: &Value) -> Value {
     let expression = |entry: &Value| json!({"key": entry[0], "operator": entry[1], "values": entry[2]});
-    json!({"matchExpressions": each(requirements).iter().map(expression).collect::<Value>()})
+    json!({"matchExpressions": array_items(requirements).iter().map(expression).collect::<Value>()})
 }
 
 /// Asserts that `plugin` gives the pending pod in `items` the scores that the test vector `case` expects.
 #[track_caller]
-/*>>assert_scores*/ fn scores(case: &Value, plugin: Plugin, items: &[Value]) {
+fn assert_scores(case: &Value, plugin: Plugin, items: &[Value]) {
     let snapshot = cluster(items);
     let scheduler = snapshot.scheduler();
     let (_, template) = snapshot.pending().next().unwrap();
@@ -53,17 +53,18 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
     let tolerating = |case: &Value| pod("new", "", 0, 0).spec("tolerations", case["tolerations"].clone());
     for case in vectors("TaintToleration score") {
         let nodes = entries(&case["nodes"]).map(|(name, taints)| node(name, 4, 8).spec("taints", taints.clone()));
-        scores(&case, Plugin::TaintToleration, &nodes.chain([tolerating(&case)]).collect::<Vec<_>>());
+        assert_scores(&case, Plugin::TaintToleration, &nodes.chain([tolerating(&case)]).collect::<Vec<_>>());
     }
     for case in vectors("TaintToleration filter") {
-        let explanation = cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)]).why("new");
+        let explanation =
+            cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)]).why("new");
         assert_eq!(explanation.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
     }
     for case in vectors("NodeAffinity score") {
         let term = |entry: &Value| json!({"weight": entry["weight"], "preference": selector(&entry["match"])});
-        let terms = each(&case["preferred"]).iter().map(term).collect();
-        let new = pod("new", "", 0, 0).at(&["spec", "affinity", "nodeAffinity", PREFERRED], terms);
-        scores(&case, Plugin::NodeAffinity, &labelled(&case["nodes"]).chain([new]).collect::<Vec<_>>());
+        let terms = array_items(&case["preferred"]).iter().map(term).collect();
+        let new = pod("new", "", 0, 0).with_field(&["spec", "affinity", "nodeAffinity", PREFERRED], terms);
+        assert_scores(&case, Plugin::NodeAffinity, &labelled(&case["nodes"]).chain([new]).collect::<Vec<_>>());
     }
 }
 
@@ -75,16 +76,18 @@ fn affinity_between_pods_agrees_with_the_vectors() {
                 let term = json!({"labelSelector": selector(&entry["match"]), "topologyKey": entry["topology"]});
                 json!({"weight": entry["weight"], "podAffinityTerm": term})
             };
-            let terms = each(terms).iter().filter(|entry| entry["kind"] == *kind).map(term).collect();
-            pod.at(&["spec", "affinity", key, PREFERRED], terms)
+            let terms = array_items(terms).iter().filter(|entry| entry["kind"] == *kind).map(term).collect();
+            pod.with_field(&["spec", "affinity", key, PREFERRED], terms)
         })
     };
     for case in vectors("InterPodAffinity score") {
-        let old =
-            |(n, entry): (usize, &Value)| with_terms(small(&format!("old-{n}"), &entry["node"], &entry["labels"]), &entry["terms"]);
-        let new = with_terms(small("new", &Value::Null, &case["pod_labels"]), &case["pod_terms"]);
-        let items = labelled(&case["nodes"]).chain(each(&case["existing"]).iter().enumerate().map(old)).chain([new]);
-        scores(&case, Plugin::InterPodAffinity, &items.collect::<Vec<_>>());
+        let old = |(n, entry): (usize, &Value)| {
+            with_terms(pod_without_requests(&format!("old-{n}"), &entry["node"], &entry["labels"]), &entry["terms"])
+        };
+        let new = with_terms(pod_without_requests("new", &Value::Null, &case["pod_labels"]), &case["pod_terms"]);
+        let items =
+            labelled(&case["nodes"]).chain(array_items(&case["existing"]).iter().enumerate().map(old)).chain([new]);
+        assert_scores(&case, Plugin::InterPodAffinity, &items.collect::<Vec<_>>());
     }
 }
 
@@ -95,12 +98,13 @@ fn spreads_agree_with_the_vectors() {
             json!({"maxSkew": entry["max_skew"], "topologyKey": entry["topology"], "minDomains": entry["min_domains"],
                 "labelSelector": selector(&entry["selector"]), "whenUnsatisfiable": when})
         };
-        let constraints = each(&case["constraints"]).iter().map(constraint).collect();
-        let new = small("new", &Value::Null, &case["pod_labels"]).spec("topologySpreadConstraints", constraints);
-        let old = each(&case["pods"])
+        let constraints = array_items(&case["constraints"]).iter().map(constraint).collect();
+        let new = pod_without_requests("new", &Value::Null, &case["pod_labels"])
+            .spec("topologySpreadConstraints", constraints);
+        let old = array_items(&case["pods"])
             .iter()
             .enumerate()
-            .map(|(n, entry)| small(&format!("old-{n}"), &entry["node"], &entry["labels"]));
+            .map(|(n, entry)| pod_without_requests(&format!("old-{n}"), &entry["node"], &entry["labels"]));
         ["nodes", "candidate_nodes", "other_nodes"]
             .iter()
             .flat_map(|key| labelled(&case[key]))
@@ -109,12 +113,17 @@ fn spreads_agree_with_the_vectors() {
             .collect()
     };
     for case in vectors("PodTopologySpread score") {
-        scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
+        assert_scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
     }
     for case in vectors("PodTopologySpread filter") {
         let explanation = cluster(&items(&case, "DoNotSchedule")).why("new").unwrap();
         for bar in &explanation.zones[0].bars {
-            assert_eq!(bar.passed == explanation.rows.len(), case["expect"][&bar.nodes[0]] == "fits", "{} {bar:?}", case["id"]);
+            assert_eq!(
+                bar.passed == explanation.rows.len(),
+                case["expect"][&bar.nodes[0]] == "fits",
+                "{} {bar:?}",
+                case["id"]
+            );
         }
     }
 }
@@ -124,18 +133,18 @@ fn preemption_agrees_with_the_vectors() {
     let ranked = |name: &str, node_name: &str, entry: &Value| {
         let start = format!("2026-01-01T00:00:{:02}Z", entry["start_time"].as_u64().unwrap_or(0));
         let pod = pod(name, node_name, entry["cpu"].as_u64().unwrap(), 0).spec("priority", entry["priority"].clone());
-        pod.at(&["status", "startTime"], json!(start))
+        pod.with_field(&["status", "startTime"], json!(start))
     };
     for case in vectors("DefaultPreemption select candidate") {
         let mut items = vec![ranked("new", "", &case["pod"])];
         for (name, pods) in entries(&case["nodes"]) {
             let cpu = format!("{}m", case["node_capacity_cpu"]);
-            items.push(object("Node", name).at(&["status", "allocatable", "cpu"], json!(cpu)));
-            items.extend(each(pods).iter().map(|entry| ranked(entry["name"].as_str().unwrap(), name, entry)));
+            items.push(object("Node", name).with_field(&["status", "allocatable", "cpu"], json!(cpu)));
+            items.extend(array_items(pods).iter().map(|entry| ranked(entry["name"].as_str().unwrap(), name, entry)));
         }
         let explanation = cluster(&items).why("new").unwrap();
         let remedy = explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt).unwrap();
-        assert!(each(&case["expect_any_of"]).contains(&json!(remedy.node)), "{} {remedy:?}", case["id"]);
+        assert!(array_items(&case["expect_any_of"]).contains(&json!(remedy.node)), "{} {remedy:?}", case["id"]);
     }
 }
 
@@ -169,7 +178,8 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
     for (n, request) in requests.iter().enumerate() {
         // The pods of a Job are not spread by default.
         items.push(
-            pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), request[0], request[1]).owned_by("Job", "all"),
+            pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), request[0], request[1])
+                .owned_by("Job", "all"),
         );
         (0..2).for_each(|resource| used[n % 1_000][resource] += request[resource]);
     }

@@ -8,7 +8,7 @@ use switchyard_cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_li
 fn private() -> File {
     let host = |name| {
         let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
-        node.label("account", "123456789012").at(&["status", "allocatable", "acme.com/dongle"], json!(1))
+        node.label("account", "123456789012").with_field(&["status", "allocatable", "acme.com/dongle"], json!(1))
     };
     let container = json!({
         "name": "acme", "image": "acme.com/shop", "env": [{"name": "TOKEN", "value": "acme"}], "args": ["acme"],
@@ -24,20 +24,22 @@ fn private() -> File {
             "volumes",
             json!([{"hostPath": {"path": "/acme"}}, {"persistentVolumeClaim": {"claimName": "acme-data"}}]),
         )
-        .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
-        .at(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
-        .at(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
-    let in_namespace = |object: Value| object.at(&["metadata", "namespace"], json!("acme-prod"));
+        .with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
+        .with_field(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
+        .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
+    let in_namespace = |object: Value| object.with_field(&["metadata", "namespace"], json!("acme-prod"));
     list(&[
-        host("acme-1").at(&["status", "addresses"], json!([{"address": "acme.internal"}])),
+        host("acme-1").with_field(&["status", "addresses"], json!([{"address": "acme.internal"}])),
         host("acme-2")
             .spec("taints", json!([{"key": "acme-only", "value": "acme", "effect": "NoSchedule"}]))
-            .at(&["status", "images"], json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}])),
-        object("PriorityClass", "acme-high").at(&["value"], json!(5)).at(&["description"], json!("acme")),
+            .with_field(&["status", "images"], json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}])),
+        object("PriorityClass", "acme-high")
+            .with_field(&["value"], json!(5))
+            .with_field(&["description"], json!("acme")),
         in_namespace(pending.owned_by("AcmeRollout", "acmeshop")),
         in_namespace(budget("acmeshop", "minAvailable", json!(1))),
         in_namespace(object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2}))),
-        in_namespace(object("Secret", "acme").at(&["data"], json!({"password": "hunter2"}))),
+        in_namespace(object("Secret", "acme").with_field(&["data"], json!({"password": "hunter2"}))),
     ])
 }
 
@@ -53,11 +55,21 @@ pub fn answers(dump: &File) -> Vec<String> {
     let node_index = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
     for pending in &overview.pending {
         let explanation = snapshot.why(&pending.pod).unwrap();
-        let remedies: Vec<_> = explanation.remedies.iter().map(|remedy| (remedy.change.phrase, remedy.node.as_ref().map(node_index))).collect();
+        let remedies: Vec<_> = explanation
+            .remedies
+            .iter()
+            .map(|remedy| (remedy.change.phrase, remedy.node.as_ref().map(node_index)))
+            .collect();
         let remaining: Vec<_> = explanation.rows.iter().map(|row| row.left).collect();
-        results.push(format!("{:?} {:?} {remaining:?} {remedies:?}", explanation.cause.phrase, explanation.node.as_ref().map(node_index)));
+        results.push(format!(
+            "{:?} {:?} {remaining:?} {remedies:?}",
+            explanation.cause.phrase,
+            explanation.node.as_ref().map(node_index)
+        ));
     }
-    for change in overview.nodes.iter().flat_map(|node| [Change::Drain(node.name.clone()), Change::Lose(node.name.clone())]) {
+    for change in
+        overview.nodes.iter().flat_map(|node| [Change::Drain(node.name.clone()), Change::Lose(node.name.clone())])
+    {
         let result = snapshot.what_if(&change).unwrap();
         let moves: Vec<_> = result.moves.iter().map(|pod_move| (node_index(&pod_move.to), pod_move.ready)).collect();
         let setbacks: Vec<(Phrase, usize)> =

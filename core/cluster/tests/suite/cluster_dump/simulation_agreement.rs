@@ -25,19 +25,19 @@ fn web(millicores: u64) -> Value {
     pod("web", "", millicores, 64)
 }
 
-/*>>without_owner*/ fn bare(pod: &Value) -> Value {
-    pod.clone().at(&["metadata", "ownerReferences"], Value::Null)
+fn without_owner(pod: &Value) -> Value {
+    pod.clone().with_field(&["metadata", "ownerReferences"], Value::Null)
 }
 
 fn running(pod: Value) -> Value {
-    pod.at(&["status", "phase"], json!("Running"))
+    pod.with_field(&["status", "phase"], json!("Running"))
 }
 
 fn cpu(amounts: &str, cores: u64) -> Value {
     json!({"resources": {amounts: {"cpu": cores}}})
 }
 
-/*>>limit_range*/ fn range(limit: Value) -> Value {
+fn limit_range(limit: Value) -> Value {
     object("LimitRange", "usual").spec("limits", json!([limit]))
 }
 
@@ -47,8 +47,8 @@ fn quota(hard: Value) -> Value {
 
 /// Asserts that the simulation and the analysis both find that `web` runs alongside `others` exactly if `runs` is set, as a Deployment and as a bare pod. The importer's notes must contain `expected_note`.
 #[track_caller]
-/*>>assert_agreement*/ fn agree(others: &[Value], web: &Value, runs: bool, expected_note: &str) {
-    for manifest in [workload("Deployment", web, 1), bare(web)] {
+fn assert_agreement(others: &[Value], web: &Value, runs: bool, expected_note: &str) {
+    for manifest in [workload("Deployment", web, 1), without_owner(web)] {
         let items = [&[node("n1", 4, 8)], others, &[manifest]].concat();
         let explanation = cluster(&items).why("web").unwrap();
         let (ready, notes) = run(&items);
@@ -60,7 +60,7 @@ fn quota(hard: Value) -> Value {
 
 #[test]
 fn simulation_and_analysis_sum_requests_identically() {
-    let sidecar = |cores| cpu("requests", cores).at(&["restartPolicy"], json!("Always"));
+    let sidecar = |cores| cpu("requests", cores).with_field(&["restartPolicy"], json!("Always"));
     for (key, fits, too_large) in [
         ("containers", json!([cpu("limits", 4)]), json!([cpu("limits", 3), cpu("requests", 2)])),
         ("initContainers", json!([cpu("requests", 4)]), json!([cpu("requests", 5)])),
@@ -69,12 +69,12 @@ fn simulation_and_analysis_sum_requests_identically() {
         ("overhead", json!({"cpu": 3}), json!({"cpu": "3001m"})),
         ("resources", json!({"requests": {"cpu": 4}}), json!({"requests": {"cpu": 8}})),
     ] {
-        agree(&[], &web(1_000).spec(key, fits), true, "");
-        agree(&[], &web(1_000).spec(key, too_large), false, "");
+        assert_agreement(&[], &web(1_000).spec(key, fits), true, "");
+        assert_agreement(&[], &web(1_000).spec(key, too_large), false, "");
     }
-    let sandbox = [object("RuntimeClass", "kata").at(&["overhead", "podFixed", "cpu"], json!(1))];
+    let sandbox = [object("RuntimeClass", "kata").with_field(&["overhead", "podFixed", "cpu"], json!(1))];
     for (millicores, runs) in [(3_000, true), (3_500, false)] {
-        agree(&sandbox, &web(millicores).spec("runtimeClassName", json!("kata")), runs, "");
+        assert_agreement(&sandbox, &web(millicores).spec("runtimeClassName", json!("kata")), runs, "");
     }
 }
 
@@ -84,64 +84,66 @@ fn a_pod_that_admission_refuses_is_not_ready() {
     let scoped = |scope: &str| quota(json!({"pods": 0})).spec("scopes", json!([scope]));
     for (rule, web, expected_note) in [
         (
-            range(json!({"max": {"cpu": 1}})),
+            limit_range(json!({"max": {"cpu": 1}})),
             limited(2),
             "LimitRange usual requires Container to have a limit of at most 1",
         ),
-        (range(json!({"min": {"cpu": 1}})), web(500), "to request at least 1 cpu"),
-        (range(json!({"type": "Pod", "max": {"cpu": 1}})), web(500), "requires Pod"),
-        (range(json!({"default": {"cpu": 1}})), web(2_000), "asks for 2 cpu, and its limit is 1"),
+        (limit_range(json!({"min": {"cpu": 1}})), web(500), "to request at least 1 cpu"),
+        (limit_range(json!({"type": "Pod", "max": {"cpu": 1}})), web(500), "requires Pod"),
+        (limit_range(json!({"default": {"cpu": 1}})), web(2_000), "asks for 2 cpu, and its limit is 1"),
         (
-            range(json!({"default": {"cpu": 3}, "maxLimitRequestRatio": {"cpu": 2}})),
+            limit_range(json!({"default": {"cpu": 3}, "maxLimitRequestRatio": {"cpu": 2}})),
             web(1_000),
             "nearer to its request",
         ),
         (quota(json!({"cpu": 1})), web(2_000), "team limits requests.cpu to 1; 0 is used, and each pod needs 2"),
-        (quota(json!({"cpu": 3})).at(&["status", "used", "cpu"], json!(2)), web(2_000), "2 is used"),
+        (quota(json!({"cpu": 3})).with_field(&["status", "used", "cpu"], json!(2)), web(2_000), "2 is used"),
         (quota(json!({"limits.cpu": 9})), web(1_000), "requires every container to state limits.cpu"),
         (scoped("NotBestEffort"), web(1_000), "limits pods to 0"),
         (object("PriorityClass", "high"), web(1).spec("priorityClassName", json!("hihg")), "PriorityClass hihg"),
     ] {
-        agree(&[rule], &web, false, expected_note);
+        assert_agreement(&[rule], &web, false, expected_note);
     }
-    let elsewhere = quota(json!({"pods": 0})).at(&["metadata", "namespace"], json!("other"));
-    for rule in [range(json!({"max": {"cpu": 2}})), quota(json!({"cpu": 2})), scoped("BestEffort"), elsewhere] {
-        agree(&[rule], &limited(2), true, "");
+    let elsewhere = quota(json!({"pods": 0})).with_field(&["metadata", "namespace"], json!("other"));
+    for rule in [limit_range(json!({"max": {"cpu": 2}})), quota(json!({"cpu": 2})), scoped("BestEffort"), elsewhere] {
+        assert_agreement(&[rule], &limited(2), true, "");
     }
 }
 
 #[test]
 fn simulation_and_analysis_apply_constraints_identically() {
-    let other = || running(bare(&pod("db", "n1", 100, 64)));
+    let other = || running(without_owner(&pod("db", "n1", 100, 64)));
     let listening =
         |pod: Value, address: &str| pod.spec("containers", json!([{"ports": [{"hostPort": 80, "hostIP": address}]}]));
     for (existing_address, new_address, runs) in
         [("", "", false), ("10.0.0.1", "", false), ("", "10.0.0.1", false), ("10.0.0.1", "10.0.0.2", true)]
     {
-        agree(&[listening(other(), existing_address)], &listening(web(1), new_address), runs, "");
+        assert_agreement(&[listening(other(), existing_address)], &listening(web(1), new_address), runs, "");
     }
-    let shop =
-        [object("Namespace", "shop").label("team", "sales"), other().at(&["metadata", "namespace"], json!("shop"))];
+    let shop = [
+        object("Namespace", "shop").label("team", "sales"),
+        other().with_field(&["metadata", "namespace"], json!("shop")),
+    ];
     for (team, runs) in [("sales", false), ("ops", true)] {
         let mut web = web(1).avoiding("db");
         web["spec"]["affinity"]["podAntiAffinity"][REQUIRED][0]["namespaceSelector"] =
             json!({"matchLabels": {"team": team}});
-        agree(&shop, &web, runs, "");
+        assert_agreement(&shop, &web, runs, "");
     }
     let large = || node("n2", 16, 8).label(HOSTNAME, "host-2");
     let tainted = [large().spec("taints", json!([{"key": "sla", "value": "950", "effect": "NoSchedule"}]))];
     for (operator, runs) in [("Gt", true), ("Lt", false)] {
         let tolerations = json!([{"key": "sla", "operator": operator, "value": "900"}]);
-        agree(&tainted, &web(8_000).spec("tolerations", tolerations), runs, "");
+        assert_agreement(&tainted, &web(8_000).spec("tolerations", tolerations), runs, "");
     }
-    let down = large().at(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
-    agree(&[down], &web(8_000), false, "");
+    let down = large().with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
+    assert_agreement(&[down], &web(8_000), false, "");
     let named = json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]);
     for (terms, runs) in [(named, true), (json!([]), false)] {
-        let web = web(1).at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
-        agree(&[large()], &web, runs, "");
+        let web = web(1).with_field(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
+        assert_agreement(&[large()], &web, runs, "");
     }
-    let pinned = workload("Deployment", &web(1), 1).at(&["spec", "template", "spec", "nodeName"], json!("n2"));
+    let pinned = workload("Deployment", &web(1), 1).with_field(&["spec", "template", "spec", "nodeName"], json!("n2"));
     let items = [tainted[0].clone(), pinned];
     assert!(cluster(&items).why("web").unwrap().schedulable);
     assert_eq!(run(&items).0, 1);
@@ -163,9 +165,12 @@ fn a_quota_admits_as_many_replicas_as_fit() {
 #[test]
 fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
     let old = running(pod("web-1", "n1", 2_000, 64).deployed());
-    let pending = pod("web-2", "", 3_000, 64).deployed().at(&["status", "phase"], json!("Pending"));
+    let pending = pod("web-2", "", 3_000, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
     for (extra, expected_note) in [
-        (vec![workload("Deployment", &web(2_000), 2), range(json!({"max": {"cpu": 1}}))], "gets only 1 of its 2 pods"),
+        (
+            vec![workload("Deployment", &web(2_000), 2), limit_range(json!({"max": {"cpu": 1}}))],
+            "gets only 1 of its 2 pods",
+        ),
         (vec![workload("Deployment", &web(3_000), 2)], "a service of their own"),
         (vec![pending], "a service of their own"),
     ] {
@@ -181,13 +186,13 @@ fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
 fn a_pod_that_waits_for_a_gate_or_a_volume_stays_pending() {
     let message = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.";
     let unbound = json!([{"type": "PodScheduled", "status": "False", "message": message}]);
-    let pending = pod("web-2", "", 100, 64).deployed().at(&["status", "phase"], json!("Pending"));
+    let pending = pod("web-2", "", 100, 64).deployed().with_field(&["status", "phase"], json!("Pending"));
     for held in [
         pending.clone().spec("schedulingGates", json!([{"name": "queue"}])),
-        pending.at(&["status", "conditions"], unbound),
+        pending.with_field(&["status", "conditions"], unbound),
     ] {
         for (pods, running) in
-            [(vec![bare(&held)], 0), (vec![running(pod("web-1", "n1", 100, 64).deployed()), held], 1)]
+            [(vec![without_owner(&held)], 0), (vec![running(pod("web-1", "n1", 100, 64).deployed()), held], 1)]
         {
             let items = [vec![node("n1", 4, 8)], pods].concat();
             let (ready, notes) = run(&items);
@@ -221,9 +226,9 @@ fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
 fn simulation_skips_unreadable_optional_fields_that_analysis_rejects() {
     let unfilled = json!({"cpu": "${CPU}"});
     for items in [
-        vec![quota(unfilled.clone()), bare(&web(1))],
-        vec![range(json!({"type": "Pod", "max": unfilled})), bare(&web(1))],
-        vec![bare(&web(1).spec("resources", json!({"limits": unfilled})))],
+        vec![quota(unfilled.clone()), without_owner(&web(1))],
+        vec![limit_range(json!({"type": "Pod", "max": unfilled})), without_owner(&web(1))],
+        vec![without_owner(&web(1).spec("resources", json!({"limits": unfilled})))],
     ] {
         let items = [items, vec![node("n1", 4, 8)]].concat();
         let (ready, notes) = run(&items);
@@ -236,7 +241,7 @@ fn simulation_skips_unreadable_optional_fields_that_analysis_rejects() {
 #[test]
 fn a_manifest_without_nodes_may_name_the_classes_of_its_cluster() {
     let (ready, notes) =
-        run(&[object("PriorityClass", "own"), bare(&web(1).spec("priorityClassName", json!("theirs")))]);
+        run(&[object("PriorityClass", "own"), without_owner(&web(1).spec("priorityClassName", json!("theirs")))]);
     assert!(ready == 1, "{notes}");
     assert!(notes.contains("the priority class theirs is not in the file"), "{notes}");
 }

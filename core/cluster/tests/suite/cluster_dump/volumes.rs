@@ -24,30 +24,36 @@ fn volume(name: &str, key: &str, value: &str) -> Value {
 }
 
 fn class(provisioner: &str) -> Value {
-    let class = object("StorageClass", "disk").at(&["provisioner"], json!(provisioner));
-    class.at(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
+    let class = object("StorageClass", "disk").with_field(&["provisioner"], json!(provisioner));
+    class.with_field(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
 }
 
-/*>>with_disk_class*/ fn of_class(object: Value) -> Value {
+fn with_disk_class(object: Value) -> Value {
     object.spec("storageClassName", json!("disk"))
 }
 
 fn in_zone_b() -> Value {
-    class("csi").at(&["allowedTopologies"], json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]))
+    class("csi")
+        .with_field(&["allowedTopologies"], json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]))
 }
 
 #[test]
 fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
-    let waiting = || of_class(claim("data", ""));
+    let waiting = || with_disk_class(claim("data", ""));
     let local = || class("kubernetes.io/no-provisioner");
     let large = waiting().spec("resources", json!({"requests": {"storage": "2Gi"}}));
-    let small = of_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
-    let selected = waiting().at(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
-    let deleted = claim("data", "pv").at(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
+    let small = with_disk_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
+    let selected =
+        waiting().with_field(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
+    let deleted = claim("data", "pv").with_field(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
     for (extra, runs, expected_text) in [
         (vec![claim("date", "pv")], false, "Its claim data does not exist."),
         (vec![deleted], false, "Its claim data is being deleted."),
-        (vec![claim("data", "pv").at(&["status", "phase"], json!("Pending"))], false, "It names the volume pv,"),
+        (
+            vec![claim("data", "pv").with_field(&["status", "phase"], json!("Pending"))],
+            false,
+            "It names the volume pv,",
+        ),
         (vec![waiting(), object("StorageClass", "other")], false, "Its StorageClass disk does not exist."),
         (vec![waiting(), local()], false, "On a1 the claim data gets no volume of the class disk"),
         (vec![large, local(), small.clone()], false, "gets no volume"),
@@ -68,7 +74,7 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
 
 #[test]
 fn an_ephemeral_volume_is_a_new_claim() {
-    let volumes = json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": of_class(json!({}))}}]);
+    let volumes = json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": with_disk_class(json!({}))}}]);
     let items = [&zones()[..], &[in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)]].concat();
     assert!(cause(&items, "web-1").starts_with("Its claim web-1-tmp ties it to 1 node."));
 }
@@ -84,9 +90,9 @@ fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
 
 #[test]
 fn stateful_set_uses_retained_claims_and_then_free_volumes() {
-    let templates = json!([of_class(json!({"metadata": {"name": "data"}}))]);
+    let templates = json!([with_disk_class(json!({"metadata": {"name": "data"}}))]);
     let set = workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
-    let free = ["pv1", "pv2"].map(|name| of_class(volume(name, HOSTNAME, "a1")));
+    let free = ["pv1", "pv2"].map(|name| with_disk_class(volume(name, HOSTNAME, "a1")));
     let mut items = [&zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
     assert_eq!(cluster(&items).fits_like("db").unwrap().count, 2);
     items.extend([claim("data-db-0", "old0"), volume("old0", ZONE, "a")]);

@@ -1,11 +1,11 @@
 //! Drains, outages, upgrades and changes of replicas, second by second.
 
-use super::{Edit, ZONE, budget, cluster, node, pod, said};
+use super::{Edit, ZONE, budget, cluster, joined_text, node, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, SetbackKind, WhatIf};
 
 /// Simulates `change` on three nodes of 4 CPUs, with three 1-CPU pods on the first node and the `extra` objects.
-/*>>on_three_nodes*/ fn three(extra: &[Value], change: &Change) -> WhatIf {
+fn on_three_nodes(extra: &[Value], change: &Change) -> WhatIf {
     let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
     let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
     cluster(&[&nodes, &pods, extra].concat()).what_if(change).unwrap()
@@ -22,16 +22,16 @@ fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
 
 #[test]
 fn a_drain_without_a_budget_evicts_all_at_once() {
-    let result = three(&[], &drain("n1"));
+    let result = on_three_nodes(&[], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 0, 10), ("n2", 0, 10)]);
-    assert_eq!(said(&result.summary), "3 pods move. The last step ends after 30 s. 1 workload has an outage.");
-    assert_eq!(said(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
+    assert_eq!(joined_text(&result.summary), "3 pods move. The last step ends after 30 s. 1 workload has an outage.");
+    assert_eq!(joined_text(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
     assert_eq!(result.ready, [(0, 3), (0, 0), (10, 3)]);
 }
 
 #[test]
 fn budget_allows_the_next_eviction_once_the_previous_replacement_is_ready() {
-    let result = three(&[budget("web", "maxUnavailable", json!(1))], &drain("n1"));
+    let result = on_three_nodes(&[budget("web", "maxUnavailable", json!(1))], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 10, 20), ("n2", 20, 30)]);
     assert_eq!(result.seconds, 50);
     assert_eq!(result.outages.len(), 0);
@@ -42,7 +42,7 @@ fn budget_allows_the_next_eviction_once_the_previous_replacement_is_ready() {
 fn pod_that_tolerates_the_cordon_uses_capacity_freed_by_a_drain() {
     let full = [pod("db-1", "n2", 1_000, 64), pod("db-2", "n3", 1_000, 64)];
     let tolerant = pod("big-1", "", 3_500, 64).spec("tolerations", json!([{"operator": "Exists"}]));
-    let result = three(&[&full[..], &[tolerant]].concat(), &drain("n1"));
+    let result = on_three_nodes(&[&full[..], &[tolerant]].concat(), &drain("n1"));
     let last = result.moves.last().unwrap();
     assert_eq!(last.pod.as_str(), "default/big-1");
     assert_eq!(last.to.as_str(), "n1");
@@ -51,8 +51,12 @@ fn pod_that_tolerates_the_cordon_uses_capacity_freed_by_a_drain() {
 
 #[test]
 fn percentages_of_budgets_are_rounded_up() {
-    let at_once =
-        |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|pod_move| pod_move.1 == 0).count();
+    let at_once = |rule| {
+        moves(&on_three_nodes(&[budget("web", rule, json!("34%"))], &drain("n1")))
+            .iter()
+            .filter(|pod_move| pod_move.1 == 0)
+            .count()
+    };
     // 34 % of 3 rounds up to 2.
     assert_eq!(at_once("maxUnavailable"), 2);
     assert_eq!(at_once("minAvailable"), 1);
@@ -60,8 +64,8 @@ fn percentages_of_budgets_are_rounded_up() {
 
 #[test]
 fn a_budget_without_slack_blocks_the_drain() {
-    let result = three(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
-    assert_eq!(said(&result.summary).as_str(), "3 evictions are blocked.");
+    let result = on_three_nodes(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
+    assert_eq!(joined_text(&result.summary).as_str(), "3 evictions are blocked.");
     assert_eq!(result.moves.len(), 0);
     assert_eq!(result.setbacks[0].cause.text, "The disruption budget web needs 3 ready pods, and has 3.");
 }
@@ -69,8 +73,8 @@ fn a_budget_without_slack_blocks_the_drain() {
 #[test]
 fn unschedulable_replacement_blocks_the_next_eviction() {
     let extra = [pod("db-1", "n2", 3_000, 64), pod("db-2", "n3", 3_500, 64), budget("web", "minAvailable", json!(2))];
-    let result = three(&extra, &drain("n1"));
-    assert_eq!(said(&result.summary), "1 pod moves. 1 eviction is blocked. 1 pod stays pending.");
+    let result = on_three_nodes(&extra, &drain("n1"));
+    assert_eq!(joined_text(&result.summary), "1 pod moves. 1 eviction is blocked. 1 pod stays pending.");
     let failed: Vec<_> = result.setbacks.iter().map(|setback| (setback.kind, setback.pods.concat())).collect();
     assert_eq!(
         failed,
@@ -82,10 +86,10 @@ fn unschedulable_replacement_blocks_the_next_eviction() {
 fn drain_keeps_daemons_loses_bare_pods_and_awaits_stateful_termination() {
     let extra = [
         pod("logs-1", "n2", 100, 64).owned_by("DaemonSet", "logs"),
-        pod("shell", "n2", 100, 64).at(&["metadata", "ownerReferences"], json!([])),
+        pod("shell", "n2", 100, 64).with_field(&["metadata", "ownerReferences"], json!([])),
         pod("db-0", "n2", 100, 64).owned_by("StatefulSet", "db").spec("terminationGracePeriodSeconds", json!(60)),
     ];
-    let result = three(&extra, &drain("n2"));
+    let result = on_three_nodes(&extra, &drain("n2"));
     assert_eq!(moves(&result), [("n3", 0, 70)]);
     assert_eq!(result.setbacks[0].kind, SetbackKind::Lost);
     assert_eq!(result.setbacks[0].pods, ["default/shell"]);
@@ -107,7 +111,7 @@ fn the_pods_of_a_lost_zone_move_when_their_tolerations_run_out() {
     assert_eq!(moves(&result), [("b1", 0, 360), ("b1", 0, 370)]);
     let outages =
         "default/statefulset/db is left without a ready pod. default/replicaset/web has no ready pod for 6 min.";
-    assert_eq!(said(&result.outages), outages);
+    assert_eq!(joined_text(&result.outages), outages);
 }
 
 #[test]
@@ -129,12 +133,12 @@ fn an_upgrade_takes_one_node_after_the_other() {
 #[test]
 fn scaling_adds_replicas_while_capacity_remains() {
     assert_eq!(
-        said(&three(&[], &Change::Scale("web".into(), None)).summary),
+        joined_text(&on_three_nodes(&[], &Change::Scale("web".into(), None)).summary),
         "3 new pods start. All is well after 10 s."
     );
     // The three nodes have room for twelve.
     assert_eq!(
-        said(&three(&[], &Change::Scale("web".into(), Some(14))).summary),
+        joined_text(&on_three_nodes(&[], &Change::Scale("web".into(), Some(14))).summary),
         "9 new pods start. 2 pods stay pending."
     );
 }

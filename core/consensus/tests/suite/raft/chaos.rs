@@ -2,7 +2,7 @@
 
 use crate::raft::cluster::{Cluster, Envelope, id};
 use crate::raft::machine::Command;
-use crate::raft::properties::Seen;
+use crate::raft::properties::Coverage;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
@@ -14,11 +14,11 @@ const MS: u64 = 1_000;
 /// The time at which fault injection stops.
 const FAULTS_UNTIL: u64 = 2_500 * MS;
 /// The time by which the cluster must have converged.
-/*>>LIVENESS_DEADLINE*/ const PATIENCE: u64 = 30_000 * MS;
+const LIVENESS_DEADLINE: u64 = 30_000 * MS;
 const CLIENTS: u32 = 3;
 const COMMANDS_EACH: u32 = 6;
 /// The number of replicas beyond the initial voters, for membership changes.
-/*>>SPARE_REPLICAS*/ const SPARE: u64 = 2;
+const SPARE_REPLICAS: u64 = 2;
 
 enum Event {
     Deliver(Envelope),
@@ -28,10 +28,10 @@ enum Event {
     Sync(ReplicaId),
     Heal,
     /// Cuts a new leader off from some replicas and crashes it soon after.
-    /*>>DisruptLeader*/ Doom(ReplicaId),
+    DisruptLeader(ReplicaId),
     Crash(ReplicaId),
     Client(u32),
-    /*>>ReconcileMembers*/ Look,
+    ReconcileMembers,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,20 +73,20 @@ pub struct Chaos {
     rng: Rng,
     pub cluster: Cluster,
     now: u64,
-    /*>>last_event_number*/ next: u64,
+    last_event_number: u64,
     queue: BTreeMap<(u64, u64), Event>,
     /// The event number of each pending timer.
     timers: BTreeMap<(ReplicaId, Timer), u64>,
     /// The directed links `(from, to)` on which messages are lost.
-    /*>>cut_links*/ cut: Vec<(ReplicaId, ReplicaId)>,
+    cut_links: Vec<(ReplicaId, ReplicaId)>,
     faults: Vec<Fault>,
-    /*>>mean_fault_interval*/ fault_every: u64,
-    /*>>loss_per_mille*/ lost_of_1000: u64,
-    /*>>duplicate_per_mille*/ doubled_of_1000: u64,
-    /*>>delay_per_mille*/ late_of_1000: u64,
-    /*>>disrupts_leaders*/ storm: bool,
+    mean_fault_interval: u64,
+    loss_per_mille: u64,
+    duplicate_per_mille: u64,
+    delay_per_mille: u64,
+    disrupts_leaders: bool,
     clients: Vec<Client>,
-    /*>>coverage*/ pub seen: Seen,
+    pub coverage: Coverage,
 }
 
 fn params(rng: &mut Rng, rules: Rules) -> Params {
@@ -142,30 +142,30 @@ impl Chaos {
         params.leader_stickiness |= faults.contains(&Fault::Change);
         let mut cluster = Cluster::new(voters, params);
         if faults.contains(&Fault::Change) {
-            (0..SPARE).for_each(|_| {
+            (0..SPARE_REPLICAS).for_each(|_| {
                 cluster.add_node();
             });
         }
         let mut chaos = Self {
             cluster,
             now: 0,
-            next: 0,
+            last_event_number: 0,
             queue: BTreeMap::new(),
             timers: BTreeMap::new(),
-            cut: Vec::new(),
+            cut_links: Vec::new(),
             faults,
-            fault_every: if disrupts_leaders || churns_members { 80 * MS } else { (20 + rng.below(150)) * MS },
-            lost_of_1000: if disrupts_leaders { 100 } else { [0, 20, 150][rng.below(3) as usize] },
-            doubled_of_1000: [0, 20, 150][rng.below(3) as usize],
-            late_of_1000: [0, 20, 150][rng.below(3) as usize],
-            storm: disrupts_leaders,
+            mean_fault_interval: if disrupts_leaders || churns_members { 80 * MS } else { (20 + rng.below(150)) * MS },
+            loss_per_mille: if disrupts_leaders { 100 } else { [0, 20, 150][rng.below(3) as usize] },
+            duplicate_per_mille: [0, 20, 150][rng.below(3) as usize],
+            delay_per_mille: [0, 20, 150][rng.below(3) as usize],
+            disrupts_leaders,
             clients: Vec::new(),
-            seen: Seen::default(),
+            coverage: Coverage::default(),
             rng,
         };
         chaos.clients.resize_with(CLIENTS as usize, Client::default);
-        (0..CLIENTS).for_each(|client| chaos.later(u64::from(client) * 10 * MS, Event::Client(client)));
-        chaos.later(chaos.fault_every, Event::Fault);
+        (0..CLIENTS).for_each(|client| chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client)));
+        chaos.schedule(chaos.mean_fault_interval, Event::Fault);
         chaos.collect();
         chaos
     }
@@ -175,9 +175,9 @@ impl Chaos {
         while self.now < FAULTS_UNTIL {
             self.step()?;
         }
-        self.make_peace();
-        while !self.all_is_well() {
-            if self.now > PATIENCE {
+        self.stop_faults();
+        while !self.has_converged() {
+            if self.now > LIVENESS_DEADLINE {
                 return Err(format!("liveness: {}", self.describe()));
             }
             self.step()?;
@@ -203,7 +203,7 @@ impl Chaos {
         self.now = at;
         match event {
             Event::Deliver(envelope) => {
-                if !self.cut.contains(&(envelope.from, envelope.to)) {
+                if !self.cut_links.contains(&(envelope.from, envelope.to)) {
                     self.cluster.deliver(envelope);
                 }
             }
@@ -216,17 +216,17 @@ impl Chaos {
             Event::Fault => {
                 if at < FAULTS_UNTIL {
                     self.fault();
-                    let wait = 1 + self.rng.below(2 * self.fault_every);
-                    self.later(wait, Event::Fault);
+                    let wait = 1 + self.rng.below(2 * self.mean_fault_interval);
+                    self.schedule(wait, Event::Fault);
                 }
             }
             Event::Restart(replica) => self.restart(replica),
             Event::Sync(replica) => self.cluster.sync(replica),
-            Event::Heal => self.cut.clear(),
-            Event::Doom(leader) => self.doom(leader),
+            Event::Heal => self.cut_links.clear(),
+            Event::DisruptLeader(leader) => self.disrupt_leader(leader),
             Event::Crash(replica) => self.crash(replica),
-            Event::Client(client) => self.ask(client),
-            Event::Look => self.retire(),
+            Event::Client(client) => self.step_client(client),
+            Event::ReconcileMembers => self.reconcile_members(),
         }
         self.collect();
         match self.cluster.checker.violation.take() {
@@ -235,12 +235,12 @@ impl Chaos {
         }
     }
 
-    /*>>schedule*/ fn later(&mut self, wait: u64, event: Event) {
-        self.next += 1;
-        self.queue.insert((self.now + wait, self.next), event);
+    fn schedule(&mut self, wait: u64, event: Event) {
+        self.last_event_number += 1;
+        self.queue.insert((self.now + wait, self.last_event_number), event);
     }
 
-    /*>>draw_per_mille*/ fn chance(&mut self, per_mille: u64) -> bool {
+    fn draw_per_mille(&mut self, per_mille: u64) -> bool {
         self.rng.below(1000) < per_mille
     }
 
@@ -248,15 +248,15 @@ impl Chaos {
     fn collect(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
-            if self.chance(self.lost_of_1000) {
+            if self.draw_per_mille(self.loss_per_mille) {
                 continue;
             }
-            if self.chance(self.doubled_of_1000) {
+            if self.draw_per_mille(self.duplicate_per_mille) {
                 let wait = self.latency();
-                self.later(wait, Event::Deliver(envelope.clone()));
+                self.schedule(wait, Event::Deliver(envelope.clone()));
             }
             let wait = self.latency();
-            self.later(wait, Event::Deliver(envelope));
+            self.schedule(wait, Event::Deliver(envelope));
         }
         self.cluster.network = sent;
         let mut changes = std::mem::take(&mut self.cluster.timer_changes);
@@ -264,27 +264,27 @@ impl Chaos {
             self.timers.remove(&(replica, timer));
             if let Some((min, max)) = range {
                 let wait = min.0 + self.rng.below(max.0 - min.0 + 1);
-                self.later(wait, Event::Timer(replica, timer, self.next + 1));
-                self.timers.insert((replica, timer), self.next);
+                self.schedule(wait, Event::Timer(replica, timer, self.last_event_number + 1));
+                self.timers.insert((replica, timer), self.last_event_number);
             }
         }
         self.cluster.timer_changes = changes;
         let cluster = &mut self.cluster;
         let mut elected = None;
         for (replica, reason) in cluster.notes.drain(..) {
-            self.seen.note(replica, &reason);
+            self.coverage.note(replica, &reason);
             if matches!(reason, Why::BecameLeader { .. }) {
                 elected = Some(replica);
             }
         }
         cluster.answers.clear();
-        if let Some(leader) = elected.filter(|_| self.storm && self.now < FAULTS_UNTIL) {
-            self.later(0, Event::Doom(leader));
+        if let Some(leader) = elected.filter(|_| self.disrupts_leaders && self.now < FAULTS_UNTIL) {
+            self.schedule(0, Event::DisruptLeader(leader));
         }
     }
 
     fn latency(&mut self) -> u64 {
-        if self.chance(self.late_of_1000) { self.rng.below(400 * MS) } else { MS + self.rng.below(8 * MS) }
+        if self.draw_per_mille(self.delay_per_mille) { self.rng.below(400 * MS) } else { MS + self.rng.below(8 * MS) }
     }
 
     fn any_replica(&mut self) -> ReplicaId {
@@ -297,32 +297,32 @@ impl Chaos {
             return;
         }
         let surviving_writes = self.rng.below(4) as usize;
-        self.seen.unsynced_writes_lost += self.cluster.crash(replica, surviving_writes);
+        self.coverage.unsynced_writes_lost += self.cluster.crash(replica, surviving_writes);
         self.timers.retain(|(owner, _), _| *owner != replica);
         // Often restart almost at once, because lost state only shows if the replica is asked again soon.
         let wait = if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
-        self.later(wait, Event::Restart(replica));
+        self.schedule(wait, Event::Restart(replica));
     }
 
     fn restart(&mut self, replica: ReplicaId) {
         if !self.cluster.is_up(replica) {
-            self.seen.restarts_from_snapshot += usize::from(self.cluster.disk(replica).snapshot.is_some());
+            self.coverage.restarts_from_snapshot += usize::from(self.cluster.disk(replica).snapshot.is_some());
             self.cluster.restart(replica);
         }
     }
 
     fn cut_between(&mut self, senders: ReplicaSet, receivers: ReplicaSet) {
         for from in senders.iter() {
-            self.cut.extend(receivers.iter().map(|to| (from, to)));
+            self.cut_links.extend(receivers.iter().map(|to| (from, to)));
         }
     }
 
     fn heal_later(&mut self) {
         let wait = self.rng.below(700 * MS);
-        self.later(wait, Event::Heal);
+        self.schedule(wait, Event::Heal);
     }
 
-    /*>>random_subset*/ fn some(&mut self) -> ReplicaSet {
+    fn random_subset(&mut self) -> ReplicaSet {
         let ids: Vec<_> = self.cluster.ids().collect();
         ids.into_iter().filter(|_| self.rng.below(2) == 0).collect()
     }
@@ -343,7 +343,7 @@ impl Chaos {
                 if self.cluster.is_up(replica) {
                     self.cluster.slow_disk(replica);
                     let wait = self.rng.below(200 * MS);
-                    self.later(wait, Event::Sync(replica));
+                    self.schedule(wait, Event::Sync(replica));
                 }
             }
             Fault::Isolate => {
@@ -353,13 +353,13 @@ impl Chaos {
                 self.heal_later();
             }
             Fault::Split => {
-                let half = self.some();
+                let half = self.random_subset();
                 self.cut_between(half, all_replicas.difference(half));
                 self.cut_between(all_replicas.difference(half), half);
                 self.heal_later();
             }
             Fault::OneWay => {
-                let unreachable = self.some();
+                let unreachable = self.random_subset();
                 self.cut_between(all_replicas.difference(unreachable), unreachable);
                 self.heal_later();
             }
@@ -384,12 +384,12 @@ impl Chaos {
         }
     }
 
-    /*>>disrupt_leader*/ fn doom(&mut self, leader: ReplicaId) {
-        let unreached = self.some();
+    fn disrupt_leader(&mut self, leader: ReplicaId) {
+        let unreached = self.random_subset();
         let wait = self.rng.below(80 * MS);
         self.cut_between(ReplicaSet::EMPTY.with(leader), unreached);
-        self.later(wait, Event::Crash(leader));
-        self.later(wait, Event::Heal);
+        self.schedule(wait, Event::Crash(leader));
+        self.schedule(wait, Event::Heal);
     }
 
     fn change(&mut self, replica: ReplicaId) {
@@ -399,8 +399,8 @@ impl Chaos {
             1 => Change::AddVoter(replica),
             2 if self.cluster.view(leader).membership.voters.len() > 2 => Change::Remove(replica),
             _ => {
-                let voters = self.some().with(replica);
-                let learners = self.some();
+                let voters = self.random_subset().with(replica);
+                let learners = self.random_subset();
                 Change::Joint { voters, learners }
             }
         };
@@ -408,7 +408,7 @@ impl Chaos {
     }
 
     /// Lets a client submit its current command, which it retries until the command is applied before moving on to the next.
-    /*>>step_client*/ fn ask(&mut self, client: u32) {
+    fn step_client(&mut self, client: u32) {
         let command = |done: u32| -> Command { client * COMMANDS_EACH + done };
         let done = self.clients[client as usize].done;
         let ids: Vec<_> = self.cluster.ids().collect();
@@ -430,26 +430,26 @@ impl Chaos {
             }
             _ => self.clients[client as usize].target = self.rng.below(ids.len() as u64) as u8,
         }
-        self.later(wait, Event::Client(client));
+        self.schedule(wait, Event::Client(client));
     }
 
     /// Ends all faults, so that every replica runs and every message arrives.
-    /*>>stop_faults*/ fn make_peace(&mut self) {
-        self.lost_of_1000 = 0;
-        self.doubled_of_1000 = 0;
-        self.late_of_1000 = 0;
-        self.cut.clear();
+    fn stop_faults(&mut self) {
+        self.loss_per_mille = 0;
+        self.duplicate_per_mille = 0;
+        self.delay_per_mille = 0;
+        self.cut_links.clear();
         for replica in self.cluster.ids() {
             self.cluster.sync(replica);
             self.restart(replica);
         }
         self.collect();
-        self.later(0, Event::Look);
+        self.schedule(0, Event::ReconcileMembers);
     }
 
     /// Shuts down removed replicas, as an operator would. Also restarts current members, because an earlier call may have consulted a stale leader.
-    /*>>reconcile_members*/ fn retire(&mut self) {
-        self.later(100 * MS, Event::Look);
+    fn reconcile_members(&mut self) {
+        self.schedule(100 * MS, Event::ReconcileMembers);
         let Some(leader) = self.cluster.leader() else { return };
         let view = self.cluster.view(leader);
         if view.membership.is_joint() || view.membership_index > view.commit_index {
@@ -466,7 +466,7 @@ impl Chaos {
     }
 
     /// Returns whether there is a leader, all commands are applied, and all members have the same state.
-    /*>>has_converged*/ fn all_is_well(&self) -> bool {
+    fn has_converged(&self) -> bool {
         if self.clients.iter().any(|client| client.done < COMMANDS_EACH) {
             return false;
         }

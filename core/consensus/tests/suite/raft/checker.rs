@@ -7,16 +7,16 @@ use switchyard_consensus::raft::Log;
 use switchyard_consensus::{Entry, Index, Payload, RequestId, Term};
 
 /// An entry observed in some replica's log at a given index and term.
-/*>>ObservedEntry*/ struct Seen {
+struct ObservedEntry {
     term: Term,
-    /*>>previous_term*/ previous: Term,
+    previous_term: Term,
     payload: Payload<Command>,
 }
 
 struct Committed {
     term: Term,
     /// The term in which the entry was committed, or a later one.
-    /*>>commit_term*/ by: Term,
+    commit_term: Term,
     /// The hash of the log up to and including this entry.
     digest: u64,
 }
@@ -25,16 +25,16 @@ struct Committed {
 pub struct Checker {
     leaders: BTreeMap<Term, ReplicaId>,
     /// The entries observed at each log index; element 0 is index 1.
-    seen: Vec<Vec<Seen>>,
+    seen: Vec<Vec<ObservedEntry>>,
     /// The committed entries; element 0 is index 1.
     committed: Vec<Committed>,
     /// The last committed index at the time when each read was requested.
-    /*>>min_read_indices*/ floors: BTreeMap<RequestId, Index>,
+    min_read_indices: BTreeMap<RequestId, Index>,
     pub violation: Option<String>,
 }
 
 impl Checker {
-    /*>>report_violation*/ pub fn violated(&mut self, message: String) {
+    pub fn report_violation(&mut self, message: String) {
         self.violation.get_or_insert(message);
     }
 
@@ -46,15 +46,16 @@ impl Checker {
     /// Checks Election Safety (at most one leader per term) and Leader Completeness (a leader has every entry committed before its term).
     pub fn on_leader(&mut self, id: ReplicaId, term: Term, log: &Log<Command>) {
         if let Some(other) = self.leaders.insert(term, id).filter(|other| *other != id) {
-            self.violated(format!("election safety: {other} and {id} both lead term {term}"));
+            self.report_violation(format!("election safety: {other} and {id} both lead term {term}"));
         }
         let lost = (1..).zip(&self.committed).find(|(index, committed)| {
             let index = Index(*index);
-            committed.by < term && index > log.base_index() && !log.matches(index, committed.term)
+            committed.commit_term < term && index > log.base_index() && !log.matches(index, committed.term)
         });
         if let Some((index, committed)) = lost {
-            let missing_entry = format!("entry {index} of term {}, committed in term {}", committed.term, committed.by);
-            self.violated(format!("leader completeness: {id} leads term {term} without {missing_entry}"));
+            let missing_entry =
+                format!("entry {index} of term {}, committed in term {}", committed.term, committed.commit_term);
+            self.report_violation(format!("leader completeness: {id} leads term {term} without {missing_entry}"));
         }
     }
 
@@ -68,14 +69,16 @@ impl Checker {
             }
             let previous = log.term_at(index.previous()).expect("the place before an entry is known");
             match self.seen[offset].iter().find(|seen| seen.term == entry.term) {
-                Some(seen) if seen.previous != previous || seen.payload != entry.payload => {
+                Some(seen) if seen.previous_term != previous || seen.payload != entry.payload => {
                     let term = entry.term;
-                    self.violated(format!("log matching: {id} has another entry {index} of term {term} than others"));
+                    self.report_violation(format!(
+                        "log matching: {id} has another entry {index} of term {term} than others"
+                    ));
                 }
                 Some(_) => {}
                 None => {
                     let payload = entry.payload.clone();
-                    self.seen[offset].push(Seen { term: entry.term, previous, payload });
+                    self.seen[offset].push(ObservedEntry { term: entry.term, previous_term: previous, payload });
                 }
             }
             index = index.next();
@@ -85,19 +88,22 @@ impl Checker {
     /// Checks State Machine Safety: all replicas apply the same entry at an index.
     pub fn on_apply(&mut self, id: ReplicaId, index: Index, entry: &Entry<Command>, commit_term: Term) {
         let offset = index.0 as usize - 1;
-        let previous_digest = offset.checked_sub(1).map_or(0, |offset| self.committed.get(offset).map_or(0, |c| c.digest));
+        let previous_digest =
+            offset.checked_sub(1).map_or(0, |offset| self.committed.get(offset).map_or(0, |c| c.digest));
         let digest = digest(previous_digest, entry);
         match self.committed.get(offset) {
             Some(committed) if committed.digest != digest => {
                 let applied = entry.term;
                 let first = committed.term;
-                self.violated(format!(
+                self.report_violation(format!(
                     "state machine safety: {id} applies entry {index} of term {applied}, others that of term {first}"
                 ));
             }
             Some(_) => {}
-            None if offset > self.committed.len() => self.violated(format!("{id} applies entry {index} too early")),
-            None => self.committed.push(Committed { term: entry.term, by: commit_term, digest }),
+            None if offset > self.committed.len() => {
+                self.report_violation(format!("{id} applies entry {index} too early"))
+            }
+            None => self.committed.push(Committed { term: entry.term, commit_term, digest }),
         }
     }
 
@@ -106,20 +112,25 @@ impl Checker {
         let offset = (machine.applied.0 as usize).checked_sub(1);
         let committed = offset.and_then(|offset| self.committed.get(offset));
         if committed.is_none_or(|committed| committed.digest != machine.digest) {
-            self.violated(format!("state machine safety: {id} restores a state at {} of its own", machine.applied));
+            self.report_violation(format!(
+                "state machine safety: {id} restores a state at {} of its own",
+                machine.applied
+            ));
         }
     }
 
     pub fn on_read_asked(&mut self, id: RequestId) {
-        self.floors.insert(id, self.last_committed());
+        self.min_read_indices.insert(id, self.last_committed());
     }
 
     /// Checks that a read sees everything committed before it was requested.
     pub fn on_read_answered(&mut self, replica: ReplicaId, id: RequestId, index: Index, machine: &Machine) {
-        let min_index = self.floors[&id];
+        let min_index = self.min_read_indices[&id];
         if index < min_index || machine.applied < index {
             let applied = machine.applied;
-            self.violated(format!("stale read: {replica}, at {applied}, reads at {index} what was {min_index} when asked"));
+            self.report_violation(format!(
+                "stale read: {replica}, at {applied}, reads at {index} what was {min_index} when asked"
+            ));
         }
     }
 }

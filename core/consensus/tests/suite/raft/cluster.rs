@@ -54,7 +54,7 @@ pub struct Cluster {
     pub answers: Vec<(ReplicaId, Response)>,
     pub notes: Vec<(ReplicaId, Why)>,
     /// The replica and term of each `Effect::Lead`.
-    /*>>ready_leaders*/ pub decides: Vec<(ReplicaId, Term)>,
+    pub ready_leaders: Vec<(ReplicaId, Term)>,
     pub checker: Checker,
     requests: u64,
 }
@@ -91,7 +91,7 @@ impl Cluster {
 
     /// Creates a cluster with one voter for each of `disks`.
     pub fn with_disks(disks: Vec<Storage>, params: Params) -> Self {
-        let initial = Membership::of(ReplicaSet::first(disks.len()));
+        let initial = Membership::from_voters(ReplicaSet::first(disks.len()));
         let mut cluster = Self {
             nodes: Vec::new(),
             params,
@@ -100,7 +100,7 @@ impl Cluster {
             timer_changes: Vec::new(),
             answers: Vec::new(),
             notes: Vec::new(),
-            decides: Vec::new(),
+            ready_leaders: Vec::new(),
             checker: Checker::default(),
             requests: 0,
         };
@@ -185,9 +185,9 @@ impl Cluster {
         let node = &mut self.nodes[id.index()];
         let Some(replica) = &mut node.replica else { return };
         let old_role = replica.role();
-let old_term = replica.storage().current_term;
-let old_last_index = replica.storage().log.last_index();
-let old_last_term = replica.storage().log.last_term();
+        let old_term = replica.storage().current_term;
+        let old_last_index = replica.storage().log.last_index();
+        let old_last_term = replica.storage().log.last_term();
         handler(replica, &mut self.out);
         let log = &replica.storage().log;
         let term = replica.storage().current_term;
@@ -195,7 +195,7 @@ let old_last_term = replica.storage().log.last_term();
         if old_role == Role::Leader && replica.role() == Role::Leader && old_term == term {
             // Leader append-only.
             if old_last_index > log.base_index() && !log.matches(old_last_index, old_last_term) {
-                self.checker.violated(format!("leader append-only: {id} lost its entry {}", old_last_index));
+                self.checker.report_violation(format!("leader append-only: {id} lost its entry {}", old_last_index));
             }
         } else if replica.role() == Role::Leader {
             self.checker.on_leader(id, term, log);
@@ -235,7 +235,7 @@ let old_last_term = replica.storage().log.last_term();
                     for (index, entry) in (first.0..).map(Index).zip(entries.iter()) {
                         assert_eq!(index, node.machine.applied.next(), "{id} applies in order");
                         if !node.machine.apply(entry) {
-                            self.checker.violated(format!("exactly once: {id} does {:?} again", entry.payload));
+                            self.checker.report_violation(format!("exactly once: {id} does {:?} again", entry.payload));
                         }
                         self.checker.on_apply(id, index, entry, commit_term);
                     }
@@ -245,7 +245,7 @@ let old_last_term = replica.storage().log.last_term();
                     assert_eq!(index, node.machine.applied);
                     self.checker.on_restore(id, &node.machine);
                 }
-                Effect::Lead { term } => self.decides.push((id, term)),
+                Effect::Lead { term } => self.ready_leaders.push((id, term)),
                 Effect::TakeSnapshot { .. } => snapshot_wanted = true,
                 Effect::Respond(response) => {
                     if let Response::ReadAt { id: request, index } = response {
@@ -427,7 +427,7 @@ let old_last_term = replica.storage().log.last_term();
         Some(self.network.remove(position))
     }
 
-    /*>>drop_all_messages*/ pub fn lose_everything(&mut self) {
+    pub fn drop_all_messages(&mut self) {
         self.network.clear();
     }
 
@@ -438,7 +438,7 @@ let old_last_term = replica.storage().log.last_term();
     }
 
     /// Recreates a replica from its disk with the given role and commit index.
-    /*>>preset*/ pub fn set(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
+    pub fn preset(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
         let node = &mut self.nodes[id.index()];
         let boot = Boot { id, params: self.params, membership: node.initial, storage: node.disk.clone() };
         let setting = Setting { role, commit_index: Index(commit_index) };

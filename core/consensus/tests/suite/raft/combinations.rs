@@ -18,7 +18,7 @@ pub fn request_vote(term: u64, last_index: u64) -> Message {
 }
 
 /// Returns a cluster of three in which replica 0 leads.
-/*>>cluster_with_leader*/ pub fn led(params: Params) -> Cluster {
+pub fn cluster_with_leader(params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     cluster.elect(id(0));
     cluster
@@ -36,7 +36,7 @@ pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
 #[test]
 fn a_follower_honours_a_lease_after_its_term_was_raised() {
     for restarts in [false, true] {
-        let mut cluster = led(Params { reads: Reads::Lease, ..Params::default() });
+        let mut cluster = cluster_with_leader(Params { reads: Reads::Lease, ..Params::default() });
         deliver(&mut cluster, 2, 1, Message::RequestVoteReply { term: Term(2), granted: false, pre_vote: true });
         if restarts {
             cluster.crash(id(1), 0);
@@ -63,7 +63,7 @@ fn only_a_granted_vote_restarts_the_election_timer() {
 
 #[test]
 fn a_leader_that_is_deposed_by_a_refused_candidate_campaigns_again() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     deliver(&mut cluster, 2, 0, request_vote(2, 0));
     assert!(cluster.timer(id(0), Timer::Election).is_some());
 }
@@ -71,7 +71,7 @@ fn a_leader_that_is_deposed_by_a_refused_candidate_campaigns_again() {
 #[test]
 fn a_pre_vote_counts_only_for_the_next_term() {
     for (term, role) in [(1, Role::PreCandidate), (2, Role::Candidate), (3, Role::PreCandidate)] {
-        let mut cluster = led(Params::default());
+        let mut cluster = cluster_with_leader(Params::default());
         cluster.time_out(id(1));
         deliver(&mut cluster, 2, 1, Message::RequestVoteReply { term: Term(term), granted: true, pre_vote: true });
         assert_eq!(cluster.role(id(1)), role, "a grant for term {term}");
@@ -80,7 +80,7 @@ fn a_pre_vote_counts_only_for_the_next_term() {
 
 #[test]
 fn only_a_refusal_of_a_later_round_shows_lost_entries() {
-    let mut cluster = led(Params::default());
+    let mut cluster = cluster_with_leader(Params::default());
     commit_without_last(&mut cluster, 3);
     cluster.fire(id(0), Timer::Heartbeat);
     let Message::AppendEntries { round: latest, .. } = cluster.take(id(1)).unwrap().message else {
@@ -95,7 +95,7 @@ fn only_a_refusal_of_a_later_round_shows_lost_entries() {
 
 /// Returns a cluster whose leader has begun to send the snapshot up to index 10 to replica 2.
 fn sending_snapshot() -> Cluster {
-    let mut cluster = led(Params { snapshot_entries: 10, ..Params::paper() });
+    let mut cluster = cluster_with_leader(Params { snapshot_entries: 10, ..Params::paper() });
     commit_without_last(&mut cluster, 9);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::InstallSnapshot { .. }));
@@ -138,7 +138,7 @@ fn a_read_is_answered_after_the_last_follower_was_removed() {
 
 #[test]
 fn a_confirmed_read_is_answered_after_its_replica_was_elected() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     commit_without_last(&mut cluster, 1);
     let read = cluster.read(id(1));
     cluster.settle_if(|envelope| envelope.to != id(1) || matches!(envelope.message, Message::ReadIndexReply { .. }));
@@ -173,7 +173,8 @@ fn an_append_waits_until_its_term_is_durable() {
 
 #[test]
 fn a_change_of_the_members_waits_while_a_commit_counts_a_pending_write() {
-    let change = Entries::one(Entry { term: Term(2), payload: Payload::Membership(Membership::of(set(&[0, 1]))) });
+    let change =
+        Entries::one(Entry { term: Term(2), payload: Payload::Membership(Membership::from_voters(set(&[0, 1]))) });
     assert!(!Replica::release_early(&mut append(change.clone(), 3), &disk(2, &[2; 2]), Index(2)));
     assert!(Replica::release_early(&mut append(change, 3), &disk(2, &[2; 3]), Index(2)));
 }

@@ -1,7 +1,7 @@
 //! Tests of Raft's parameters, the reasons that it reports for its decisions, and the messages that it avoids.
 
 use crate::raft::cluster::{Cluster, Message, entries, id, set};
-use crate::raft::combinations::{commit_without_last, deliver, led, request_vote};
+use crate::raft::combinations::{cluster_with_leader, commit_without_last, deliver, request_vote};
 use switchyard_base::clock::Duration;
 use switchyard_consensus::raft::{Appended, Params, Rules, SettingRole, Timer, VoteRule, Why};
 use switchyard_consensus::{
@@ -18,7 +18,7 @@ fn take_append(cluster: &mut Cluster, replica: u8) -> (u64, usize) {
 
 #[test]
 fn paper_params_disable_check_quorum() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     cluster.fire(id(0), Timer::CheckQuorum);
     cluster.fire(id(0), Timer::CheckQuorum);
     assert_eq!(cluster.role(id(0)), Role::Leader);
@@ -26,7 +26,7 @@ fn paper_params_disable_check_quorum() {
 
 #[test]
 fn paper_params_disable_snapshots() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     commit_without_last(&mut cluster, Params::default().snapshot_entries as u32);
     assert_eq!(cluster.view(id(0)).snapshot, None);
 }
@@ -40,7 +40,7 @@ fn timers_report_their_purpose() {
 
 #[test]
 fn a_voter_that_has_voted_gives_that_as_its_reason() {
-    let mut cluster = led(Params::default());
+    let mut cluster = cluster_with_leader(Params::default());
     cluster.transfer(id(0), id(2));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::RequestVoteReply { .. }));
     deliver(&mut cluster, 0, 1, request_vote(2, 1));
@@ -49,7 +49,7 @@ fn a_voter_that_has_voted_gives_that_as_its_reason() {
 
 #[test]
 fn vote_counted_note_records_whether_it_was_a_pre_vote() {
-    let cluster = led(Params::default());
+    let cluster = cluster_with_leader(Params::default());
     let counted = cluster.notes.iter().filter_map(|(_, reason)| match reason {
         Why::VoteCounted { pre_vote, .. } => Some(*pre_vote),
         _ => None,
@@ -59,7 +59,7 @@ fn vote_counted_note_records_whether_it_was_a_pre_vote() {
 
 #[test]
 fn a_heartbeat_of_the_known_leader_is_no_change_of_role() {
-    let mut cluster = led(Params::default());
+    let mut cluster = cluster_with_leader(Params::default());
     cluster.notes.clear();
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
@@ -68,10 +68,10 @@ fn a_heartbeat_of_the_known_leader_is_no_change_of_role() {
 
 #[test]
 fn a_new_entry_does_not_skip_those_that_a_follower_was_never_sent() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     commit_without_last(&mut cluster, 2);
     let matched = vec![(id(1), Index(1)), (id(2), Index(1))];
-    cluster.set(id(0), SettingRole::Leader { matched, next: Vec::new() }, 3);
+    cluster.preset(id(0), SettingRole::Leader { matched, next: Vec::new() }, 3);
     cluster.propose(id(0), 9);
     assert_eq!(take_append(&mut cluster, 2), (1, 3));
 }
@@ -89,7 +89,7 @@ fn a_heartbeat_repeats_a_lost_probe_unless_a_mistake_needs_it_empty() {
 
 #[test]
 fn an_append_that_begins_within_the_snapshot_is_accepted() {
-    let mut cluster = led(Params { snapshot_entries: 3, ..Params::paper() });
+    let mut cluster = cluster_with_leader(Params { snapshot_entries: 3, ..Params::paper() });
     commit_without_last(&mut cluster, 3);
     assert_eq!(cluster.view(id(1)).first_index, Index(4));
     let term = Term(1);
@@ -109,7 +109,7 @@ fn an_append_that_begins_within_the_snapshot_is_accepted() {
 
 #[test]
 fn a_joint_configuration_is_reported_as_committed_once() {
-    let mut cluster = led(Params::paper());
+    let mut cluster = cluster_with_leader(Params::paper());
     cluster.change(id(0), Change::Joint { voters: set(&[0, 1]), learners: set(&[]) });
     cluster.propose(id(0), 1);
     // Replica 2 is left with the joint configuration and the command after it.
@@ -141,7 +141,7 @@ fn a_joint_configuration_is_reported_as_committed_once() {
 
 #[test]
 fn an_election_passes_its_milestones() {
-    let cluster = led(Params::default());
+    let cluster = cluster_with_leader(Params::default());
     let milestones: Vec<_> = cluster.notes.iter().map(|(_, reason)| reason.milestone()).collect();
     for expected in [
         Milestone::Became(Role::PreCandidate, Term(0)),
@@ -161,7 +161,7 @@ fn only_some_reasons_explain_what_follows_them() {
 #[test]
 fn preset_candidate_has_voted_for_itself() {
     let mut cluster = Cluster::new(3, Params::paper());
-    cluster.set(id(1), SettingRole::Candidate, 0);
+    cluster.preset(id(1), SettingRole::Candidate, 0);
     assert_eq!(cluster.view(id(1)).votes.granted, set(&[1]));
 }
 

@@ -10,17 +10,17 @@ use switchyard_consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, Vo
 
 /// Counts of the notable events that occurred in one or more runs.
 #[derive(Default, Debug)]
-/*>>Coverage*/ pub struct Seen {
+pub struct Coverage {
     pub unsynced_writes_lost: usize,
     pub restarts_from_snapshot: usize,
-    /*>>counts*/ what: BTreeMap<&'static str, usize>,
+    counts: BTreeMap<&'static str, usize>,
     candidates: BTreeMap<Term, BTreeSet<ReplicaId>>,
     elected: BTreeSet<Term>,
     joint: bool,
 }
 
 /// The events that must each occur across many seeds, or the runs were too easy.
-/*>>REQUIRED_EVENTS*/ const SOMETIMES: [&str; 26] = [
+const REQUIRED_EVENTS: [&str; 26] = [
     "election",
     "split vote",
     "vote refused: already voted",
@@ -49,9 +49,9 @@ use switchyard_consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, Vo
     "unsynced write lost",
 ];
 
-impl Seen {
+impl Coverage {
     fn count(&mut self, event: &'static str) {
-        *self.what.entry(event).or_default() += 1;
+        *self.counts.entry(event).or_default() += 1;
     }
 
     pub fn note(&mut self, replica: ReplicaId, reason: &Why) {
@@ -102,25 +102,26 @@ impl Seen {
 
     /// Adds the counts of another run.
     fn merge(&mut self, other: Self) {
-        let split = other.candidates.iter().filter(|(term, candidates)| candidates.len() > 1 && !other.elected.contains(term));
+        let split =
+            other.candidates.iter().filter(|(term, candidates)| candidates.len() > 1 && !other.elected.contains(term));
         let counted = [
             ("split vote", split.count()),
             ("unsynced write lost", other.unsynced_writes_lost),
             ("snapshot restored at a restart", other.restarts_from_snapshot),
         ];
-        for (event, times) in other.what.into_iter().chain(counted) {
-            *self.what.entry(event).or_default() += times;
+        for (event, times) in other.counts.into_iter().chain(counted) {
+            *self.counts.entry(event).or_default() += times;
         }
     }
 }
 
 /// Runs each of `seeds`. Returns the combined coverage, or the first failing seed with its violation.
-fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Seen, (u64, String)> {
-    let mut coverage = Seen::default();
+fn run(seeds: impl Iterator<Item = u64>, rules: Rules) -> Result<Coverage, (u64, String)> {
+    let mut coverage = Coverage::default();
     for seed in seeds {
         let mut chaos = Chaos::new(seed, rules);
         chaos.run().map_err(|violation| (seed, violation))?;
-        coverage.merge(chaos.seen);
+        coverage.merge(chaos.coverage);
     }
     Ok(coverage)
 }
@@ -137,9 +138,9 @@ fn all_properties_hold_and_every_required_event_occurs() {
     let result = run(0..seeds(), Rules::ALL);
     let coverage = result.unwrap_or_else(|(seed, violation)| panic!("seed {seed}, {violation}"));
     if seeds() >= 2_000 {
-        let missing: Vec<_> = SOMETIMES.iter().filter(|event| !coverage.what.contains_key(*event)).collect();
-        assert!(missing.is_empty(), "{missing:?} never happened: {:?}", coverage.what);
-        assert!(coverage.what.values().all(|times| *times > 0), "{:?}", coverage.what);
+        let missing: Vec<_> = REQUIRED_EVENTS.iter().filter(|event| !coverage.counts.contains_key(*event)).collect();
+        assert!(missing.is_empty(), "{missing:?} never happened: {:?}", coverage.counts);
+        assert!(coverage.counts.values().all(|times| *times > 0), "{:?}", coverage.counts);
     }
 }
 

@@ -33,11 +33,14 @@ fn main() -> Result<(), Box<dyn Error>> {
             let [_, seconds, _] = spread(checker_runs.iter().map(|run| run.seconds));
             let [_, processor, _] = spread(checker_runs.iter().map(|run| run.processor_seconds));
             let [_, resident, _] = spread(checker_runs.iter().map(|run| run.resident_bytes));
-            let [min_ratio, ratio, max_ratio] = spread(checker_runs.iter().zip(&runs[0]).map(|(run, baseline)| baseline.seconds / run.seconds));
+            let [min_ratio, ratio, max_ratio] =
+                spread(checker_runs.iter().zip(&runs[0]).map(|(run, baseline)| baseline.seconds / run.seconds));
             let speed = states / seconds / 1e3;
             let resident = resident / 1e6;
             let heap = run("counted", checker, &case)?[0] / 1e6;
-            print!("| {case}, {states} states | {checker} | {speed:.0} | {ratio:.1} ({min_ratio:.1} to {max_ratio:.1}) ");
+            print!(
+                "| {case}, {states} states | {checker} | {speed:.0} | {ratio:.1} ({min_ratio:.1} to {max_ratio:.1}) "
+            );
             println!("| {processor:.3} | {resident:.1} | {heap:.2} |");
         }
     }

@@ -13,7 +13,7 @@ const CELLS_MAX: usize = 1_000;
 pub(super) struct Cell {
     /// The cell's content, without quotes and surrounding whitespace.
     pub(super) text: String,
-    /*>>position*/ pub(super) place: Place,
+    pub(super) position: Place,
 }
 
 /// Splits `text` into rows. Every returned row has at least one cell.
@@ -32,25 +32,27 @@ pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
 fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
     let mut cells = Vec::new();
     let mut chars = text.chars().zip(1..).peekable();
-    let mut cell = Cell { text: String::new(), place: Place { line, column: 1 } };
+    let mut cell = Cell { text: String::new(), position: Place { line, column: 1 } };
     let mut is_quoted = false;
     while let Some((ch, column)) = chars.next() {
         match ch {
             '"' if is_quoted && chars.next_if(|(next, _)| *next == '"').is_some() => cell.text.push('"'),
             '"' if is_quoted || cell.text.is_empty() => is_quoted = !is_quoted,
             _ if ch == separator && !is_quoted => {
-                let next = Cell { text: String::new(), place: Place { line, column: column + 1 } };
+                let next = Cell { text: String::new(), position: Place { line, column: column + 1 } };
                 cells.push(std::mem::replace(&mut cell, next));
                 if cells.len() == CELLS_MAX {
-                    return Err(cell.place.error(format!("this row is too long: expected at most {CELLS_MAX} cells")));
+                    return Err(cell
+                        .position
+                        .error(format!("this row is too long: expected at most {CELLS_MAX} cells")));
                 }
             }
-            _ if ch.is_whitespace() && cell.text.is_empty() => cell.place.column += usize::from(!is_quoted),
+            _ if ch.is_whitespace() && cell.text.is_empty() => cell.position.column += usize::from(!is_quoted),
             _ => cell.text.push(ch),
         }
     }
     if is_quoted {
-        return Err(cell.place.error("this cell has no end: expected a closing \""));
+        return Err(cell.position.error("this cell has no end: expected a closing \""));
     }
     cells.push(cell);
     cells.iter_mut().for_each(|cell| cell.text.truncate(cell.text.trim_end().len()));

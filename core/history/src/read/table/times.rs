@@ -40,16 +40,20 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
             (None, Some(number)) => number,
             (None, None) => continue,
         };
-        let (expected_form, line) = *first.get_or_insert((form, cell.place.line));
+        let (expected_form, line) = *first.get_or_insert((form, cell.position.line));
         if expected_form != form {
             let found = Value::from(&*cell.text);
-            return Err(cell.place.error(format!("expected a time in the form of those in line {line}, not {found}")));
+            return Err(cell
+                .position
+                .error(format!("expected a time in the form of those in line {line}, not {found}")));
         }
         cell.text = text;
     }
     // Clock times that are all in the late evening or early morning are assumed to cross midnight.
-    let hours = |range: std::ops::Range<i64>| instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count();
-    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2) && hours(0..6) + hours(18..24) == instants.len() {
+    let hours =
+        |range: std::ops::Range<i64>| instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count();
+    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2) && hours(0..6) + hours(18..24) == instants.len()
+    {
         instants.iter_mut().filter(|(_, seconds)| *seconds < DAY / 2).for_each(|(_, seconds)| *seconds += DAY);
     }
     let start = instants.iter().map(|(_, seconds)| *seconds).min().unwrap_or(0);
@@ -82,7 +86,8 @@ fn is_grouped_by(text: &str, separator: char) -> bool {
 /// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only if a time such as `1,200.5` proves its role.
 fn ungroup(cells: &mut [&mut Cell]) {
     for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
-        let proves = |cell: &&mut Cell| is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1;
+        let proves =
+            |cell: &&mut Cell| is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1;
         if !".,".contains(separator) || cells.iter().any(proves) {
             let grouped = cells.iter_mut().filter(|cell| is_grouped_by(&cell.text, separator));
             grouped.for_each(|cell| cell.text.retain(|ch| ch != separator));
@@ -99,7 +104,7 @@ fn check_thousands(cells: &[&mut Cell]) -> Result<(), Error> {
     let has_small = times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
     let has_both_marks = ['.', ','].iter().all(|separator| times().any(|cell| cell.text.contains(*separator)));
     match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
-        Some(cell) => Err(cell.place.error(format!(
+        Some(cell) => Err(cell.position.error(format!(
             "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
             Value::from(&*cell.text)
         ))),

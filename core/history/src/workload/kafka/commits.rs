@@ -56,14 +56,19 @@ impl<'c> Commits<'c> {
         let end = listed.and_then(|offset| self.ends.get(&offset).copied());
         // Many nodes list 0 for a key without a commit, which is where a client would start anyway.
         if end.is_none() && listed.is_some_and(|offset| offset != 0) {
-            return errors.add("unexpected-commit", &[assign], || format!("{}, which no client committed", describe_listing()));
+            return errors
+                .add("unexpected-commit", &[assign], || format!("{}, which no client committed", describe_listing()));
         }
         let supersedes = |(offset, commit): &&(i64, &Call)| {
             commit.end_index < assign.invoke_index && Some(*offset) > listed && Some(commit.invoke_index) > end
         };
         if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
             errors.add("lost-commit", &[commit, assign], || {
-                format!("{}, though {} had acknowledged the commit of {offset}", describe_listing(), format_call(commit))
+                format!(
+                    "{}, though {} had acknowledged the commit of {offset}",
+                    describe_listing(),
+                    format_call(commit)
+                )
             });
         }
     }

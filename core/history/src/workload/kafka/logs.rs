@@ -18,7 +18,7 @@ struct Log<'c> {
     /// The offset of each message, with the first call that revealed it.
     offsets: BTreeMap<Value, (i64, &'c Call<'c>)>,
     /// The earliest time at which a record at or after each offset was observed.
-    /*>>first_seen_from*/ known_from: BTreeMap<i64, u64>,
+    first_seen_from: BTreeMap<i64, u64>,
     /// Each message that was polled, with the first poll.
     polled: BTreeMap<Value, (&'c Json, &'c Call<'c>)>,
     highest_polled: Option<i64>,
@@ -47,7 +47,7 @@ impl<'c> Logs<'c> {
         }
         for log in logs.values_mut() {
             let mut earliest = u64::MAX;
-            for time in log.known_from.values_mut().rev() {
+            for time in log.first_seen_from.values_mut().rev() {
                 earliest = earliest.min(*time);
                 *time = earliest;
             }
@@ -69,11 +69,21 @@ impl<'c> Logs<'c> {
             let describe_message = || format!("message {} of key {}", format_json(message), format_key(key));
             match (log.polled.get(&canonical_value(message)), offset) {
                 (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.add("G1a", &[send, poll], || {
-                    format!("{} was polled from {}, though {} to its send", describe_message(), poll.node(), send.failure_text())
+                    format!(
+                        "{} was polled from {}, though {} to its send",
+                        describe_message(),
+                        poll.node(),
+                        send.failure_text()
+                    )
                 }),
                 (None, Some(offset)) => {
-                    let never_polled =
-                        || format!("{} got offset {offset} from {}, and was never polled", describe_message(), format_call(send));
+                    let never_polled = || {
+                        format!(
+                            "{} got offset {offset} from {}, and was never polled",
+                            describe_message(),
+                            format_call(send)
+                        )
+                    };
                     if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
                         errors.add("lost-write", &[send], || format!("{}, though offset {later} was", never_polled()));
                     }
@@ -84,7 +94,8 @@ impl<'c> Logs<'c> {
             sent.insert((key, canonical_value(message)));
         }
         for (key, log) in &self.0 {
-            for (_, (message, poll)) in log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone()))) {
+            for (_, (message, poll)) in log.polled.iter().filter(|(value, _)| !sent.contains(&(key, (*value).clone())))
+            {
                 errors.add("unexpected", &[poll], || {
                     format!(
                         "{} returned message {} of key {}, which nobody sent",
@@ -104,7 +115,7 @@ impl<'c> Logs<'c> {
             let Step::Poll(polled) = step else { continue };
             for (key, records) in polled {
                 let highest = records.iter().map(|(offset, _)| *offset).max()?;
-                let later = self.0[key].known_from.range((Excluded(highest), Unbounded)).next();
+                let later = self.0[key].first_seen_from.range((Excluded(highest), Unbounded)).next();
                 let lag = later.map_or(0, |(_, first_seen)| call.invoke.time.saturating_sub(*first_seen));
                 worst = worst.max(Some((lag, call.invoke.time, *key)));
             }
@@ -116,7 +127,7 @@ impl<'c> Logs<'c> {
 
 impl<'c> Log<'c> {
     fn add_record(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
-        let first_seen = self.known_from.entry(offset).or_insert(u64::MAX);
+        let first_seen = self.first_seen_from.entry(offset).or_insert(u64::MAX);
         *first_seen = call.end.time.min(*first_seen);
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
@@ -129,9 +140,13 @@ impl<'c> Log<'c> {
         let (other, first) = *self.offsets.entry(canonical_value(message)).or_insert((offset, call));
         if other != offset {
             errors.add("duplicate", &[first, call], || {
-                let [first_text, second_text] =
-                    [(other, first), (offset, call)].map(|(value, source)| format!("{value} by {}", format_call(source)));
-                format!("message {} of key {} has 2 offsets: {first_text}, and {second_text}", format_json(message), format_key(key))
+                let [first_text, second_text] = [(other, first), (offset, call)]
+                    .map(|(value, source)| format!("{value} by {}", format_call(source)));
+                format!(
+                    "message {} of key {} has 2 offsets: {first_text}, and {second_text}",
+                    format_json(message),
+                    format_key(key)
+                )
             });
         }
     }

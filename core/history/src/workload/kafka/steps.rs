@@ -49,7 +49,12 @@ fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
         ("poll", _) => Step::Poll(polled(&value[0][1])?),
         ("assign", Json::Object(offsets)) => {
             let offset = |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
-            Step::Assign(offsets.iter().map(|(key, committed)| Some((key.as_str(), offset(committed)?))).collect::<Option<_>>()?)
+            Step::Assign(
+                offsets
+                    .iter()
+                    .map(|(key, committed)| Some((key.as_str(), offset(committed)?)))
+                    .collect::<Option<_>>()?,
+            )
         }
         ("assign", _) => Step::Assign(Vec::new()),
         ("crash", _) => Step::Crash,

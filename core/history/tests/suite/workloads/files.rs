@@ -59,7 +59,14 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
     let shapes = |atom: &serde_json::Value| {
         let send = json!([["send", "\u{9b}", [i64::MAX, atom]]]);
         let poll = json!([["poll", {"\n": [[i64::MAX, atom], [0, atom]]}]]);
-        [atom.clone(), json!([atom, [atom, atom]]), json!([["w", atom, atom], ["r", atom, atom]]), json!({"\n": atom}), send, poll]
+        [
+            atom.clone(),
+            json!([atom, [atom, atom]]),
+            json!([["w", atom, atom], ["r", atom, atom]]),
+            json!({"\n": atom}),
+            send,
+            poll,
+        ]
     };
     let values: Vec<_> = atoms.iter().flat_map(shapes).collect();
     for shift in [0, 1, 6] {

@@ -1,11 +1,11 @@
 //! The findings of `kafka`.
 
-use super::expect;
+use super::assert_findings;
 use switchyard_history::workload::Workload::Kafka;
 
 #[test]
 fn each_message_has_one_offset_and_is_polled() {
-    expect(
+    assert_findings(
         Kafka,
         &[
             (
@@ -62,7 +62,7 @@ fn each_message_has_one_offset_and_is_polled() {
 
 #[test]
 fn a_client_moves_forward_entry_by_entry() {
-    expect(
+    assert_findings(
         Kafka,
         &[
             (
@@ -112,7 +112,7 @@ fn a_client_moves_forward_entry_by_entry() {
 
 #[test]
 fn committed_offsets_are_kept() {
-    expect(
+    assert_findings(
         Kafka,
         &[
             (

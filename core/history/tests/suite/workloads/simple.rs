@@ -1,6 +1,6 @@
 //! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all workloads.
 
-use super::{expect, history, names, report, sentence};
+use super::{assert_findings, finding_names, history, report, sentence};
 use serde_json::json;
 use switchyard_history::workload::Workload::{Broadcast, Echo, LinKv, PnCounter, UniqueIds};
 use switchyard_history::workload::{Options, Rules, check};
@@ -8,7 +8,7 @@ use switchyard_history::{Holds, Work};
 
 #[test]
 fn every_echo_comes_back() {
-    expect(
+    assert_findings(
         Echo,
         &[
             ("0 echo 1 => ok", ""),
@@ -21,7 +21,7 @@ fn every_echo_comes_back() {
 
 #[test]
 fn ids_are_compared_by_structure() {
-    expect(
+    assert_findings(
         UniqueIds,
         &[
             (r#"0 generate null => ok 1.5; 1 generate null => ok "1.5"; 0 generate null => info"#, ""),
@@ -37,14 +37,14 @@ fn availability_is_the_share_of_ok() {
     let found = [0.5, 0.51].map(|share| {
         let mut options = Options::default();
         options.availability = Some(share);
-        names(&check(UniqueIds, &history, &options))
+        finding_names(&check(UniqueIds, &history, &options))
     });
     assert_eq!(found, ["", "unavailable"]);
 }
 
 #[test]
 fn set_checker_reports_lost_and_unexpected_values() {
-    expect(
+    assert_findings(
         Broadcast,
         &[
             ("0 broadcast 1 => ok; 1 read null => ok []; final; 1 read null => ok [1]", ""),
@@ -94,7 +94,7 @@ fn stable_latency_runs_to_the_last_read_without_the_value() {
 
 #[test]
 fn a_counter_ends_at_a_sum_of_its_adds() {
-    expect(
+    assert_findings(
         PnCounter,
         &[
             (
@@ -118,7 +118,7 @@ fn a_counter_ends_at_a_sum_of_its_adds() {
 
 #[test]
 fn a_register_is_linearizable_with_its_errors() {
-    expect(
+    assert_findings(
         LinKv,
         &[
             ("0 read [0,null] => error 20; 0 write [0,1] => ok; 1 read [0,null] => ok [0,1]; 1 write [1,2] => ok", ""),

@@ -1,6 +1,6 @@
 //! Tests of the transaction workloads: at which isolation levels, and under which rules, each anomaly is reported.
 
-use super::{history, names, sentence};
+use super::{finding_names, history, sentence};
 use switchyard_history::workload::Workload::{self, TxnListAppend, TxnRwRegister};
 use switchyard_history::workload::{Options, check};
 
@@ -9,7 +9,7 @@ fn levels(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
         let mut options = Options::default();
         options.consistency_models = vec![Options::consistency_model(name).unwrap()];
-        names(&check(workload, &history(script), &options))
+        finding_names(&check(workload, &history(script), &options))
     })
 }
 

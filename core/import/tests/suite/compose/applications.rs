@@ -111,13 +111,13 @@ volumes:
 ";
     let opened = read_all(&[("docker-compose.yml", text), (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n")]);
     assert_eq!(opened.0.scenario.title, "bookshop");
-    opened.tells_nothing_of("variables");
-    opened.tells_nothing_of("DB_PASSWORD");
+    opened.expect_no_note("variables");
+    opened.expect_no_note("DB_PASSWORD");
     let proxy = ("proxy", 1);
     let web = ("web", 2);
     let adminer = ("adminer", 0);
-    opened.ends(&[proxy, web, ("worker", 4), ("migrate", 1), ("db", 1), ("cache", 1), adminer]);
-    let view = opened.end(&[]);
+    opened.expect_final_containers(&[proxy, web, ("worker", 4), ("migrate", 1), ("db", 1), ("cache", 1), adminer]);
+    let view = opened.run_to_end(&[]);
     let times: Vec<_> = ["db", "migrate", "web"]
         .map(|name| view.services.iter().find(|service| service.name == name).unwrap().time_to_ready.unwrap())
         .into();
@@ -170,10 +170,10 @@ volumes:
   db:
 ",
     );
-    assert_eq!(opened.needs("wordpress"), vec!["db"]);
-    assert_eq!(opened.needs("backup"), vec!["db"]);
-    opened.tells("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
-    opened.ends(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
+    assert_eq!(opened.dependencies("wordpress"), vec!["db"]);
+    assert_eq!(opened.dependencies("backup"), vec!["db"]);
+    opened.expect_note("variables that are not set, and so empty: DB_MEMORY, WORDPRESS_DB_PASSWORD");
+    opened.expect_final_containers(&[("wordpress", 1), ("db", 1), ("backup", 1)]);
 }
 
 #[test]
@@ -236,7 +236,13 @@ services:
       placement: {constraints: [node.labels.monitoring == true, node.role == manager]}
 ",
     );
-    opened.ends(&[("prometheus", 1), ("node-exporter", 3), ("cadvisor", 3), ("alertmanager", 2), ("grafana", 1)]);
+    opened.expect_final_containers(&[
+        ("prometheus", 1),
+        ("node-exporter", 3),
+        ("cadvisor", 3),
+        ("alertmanager", 2),
+        ("grafana", 1),
+    ]);
     assert_eq!(opened.service("prometheus").requests.memory, Some(128.0));
 }
 
@@ -298,7 +304,7 @@ services:
     );
     assert_eq!(opened.service("topics").depends_on["kafka3"], Condition::Healthy);
     let brokers = [("kafka1", 1), ("kafka2", 1), ("kafka3", 1)];
-    opened.ends(&[&[("zookeeper", 1)], &brokers[..], &[("topics", 1), ("consumer", 2)]].concat());
+    opened.expect_final_containers(&[&[("zookeeper", 1)], &brokers[..], &[("topics", 1), ("consumer", 2)]].concat());
 }
 
 #[test]
@@ -348,7 +354,7 @@ fn machine_learning_with_gpus() {
     restart: unless-stopped
 ",
     );
-    opened.tells("made up with what the file asks for: gpu");
+    opened.expect_note("made up with what the file asks for: gpu");
     let rest = [("data", 1), ("store", 1), ("mlflow", 1), ("serve", 1)];
-    opened.ends(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());
+    opened.expect_final_containers(&[&[("jupyter", 1), ("train", 1)], &rest[..]].concat());
 }

@@ -18,15 +18,23 @@ fn limits_reserve_nothing() {
     assert_eq!(requests("old"), [Some(0.0), Some(512.0)]);
     assert_eq!(requests("both"), [Some(0.25), Some(64.0)]);
     assert_eq!(opened.service("none").limits, Amounts::default());
-    let view = opened.end(&[("script", "[{at: 30s, crash: w1}]"), ("until", "300s")]);
-    assert_eq!(view.services.iter().map(|service| service.ready).collect::<Vec<_>>(), [3, 1, 1, 1], "two machines are enough");
+    let view = opened.run_to_end(&[("script", "[{at: 30s, crash: w1}]"), ("until", "300s")]);
+    assert_eq!(
+        view.services.iter().map(|service| service.ready).collect::<Vec<_>>(),
+        [3, 1, 1, 1],
+        "two machines are enough"
+    );
 }
 
 /// Runs the scenario, and returns the node names of each service's containers, in service order.
-/*>>container_nodes*/ fn places(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
-    let view = opened.end(overrides);
+fn container_nodes(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
+    let view = opened.run_to_end(overrides);
     let nodes_of = |service| {
-        let nodes = view.containers.iter().filter(|container| container.service == service).filter_map(|container| container.node);
+        let nodes = view
+            .containers
+            .iter()
+            .filter(|container| container.service == service)
+            .filter_map(|container| container.node);
         let mut names: Vec<_> =
             nodes.map(|id| view.workers.iter().find(|node| node.id == id).unwrap().name.clone()).collect();
         names.sort();
@@ -46,9 +54,9 @@ fn generated_machines_satisfy_constraints() {
   e: {image: x, deploy: {placement: {constraints: {disktype: ssd}}}}
 ",
     );
-    opened.tells("machines are made up with what the file asks for");
-    opened.ends(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
-    let nodes = places(&opened, &[]);
+    opened.expect_note("machines are made up with what the file asks for");
+    opened.expect_final_containers(&[("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 1)]);
+    let nodes = container_nodes(&opened, &[]);
     assert_eq!(nodes[2], ["storage-1"]);
     assert_ne!(nodes[0], nodes[1], "no machine is a worker and a manager");
 }
@@ -57,8 +65,8 @@ fn generated_machines_satisfy_constraints() {
 fn a_global_service_has_one_container_on_each_machine() {
     let opened = read("services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}");
     assert_eq!(opened.service("agent").kind, ServiceKind::Daemon);
-    assert_eq!(places(&opened, &[])[0], ["w1", "w2", "w3"]);
-    assert_eq!(places(&opened, &[("nodes.0.count", "5")])[0].len(), 5);
+    assert_eq!(container_nodes(&opened, &[])[0], ["w1", "w2", "w3"]);
+    assert_eq!(container_nodes(&opened, &[("nodes.0.count", "5")])[0].len(), 5);
 }
 
 #[test]
@@ -71,7 +79,7 @@ fn jobs_of_a_swarm_end() {
     );
     assert_eq!(opened.service("once").kind, ServiceKind::Job);
     assert_eq!(opened.service("once").parallelism, Some(2));
-    opened.ends(&[("once", 4), ("each", 3)]);
+    opened.expect_final_containers(&[("once", 4), ("each", 3)]);
 }
 
 #[test]
@@ -94,9 +102,9 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
 #[test]
 fn max_replicas_per_node_is_enforced() {
     let one_per_node = read("services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}");
-    assert_eq!(places(&one_per_node, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
+    assert_eq!(container_nodes(&one_per_node, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
     let two_per_node = read("services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}");
-    let crashed = places(&two_per_node, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
+    let crashed = container_nodes(&two_per_node, &[("script", "[{at: 30s, crash: w1}]"), ("until", "600s")]);
     assert_eq!(crashed[0].iter().filter(|name| *name != "w1").collect::<Vec<_>>(), ["w2", "w2", "w3", "w3"]);
 }
 
@@ -108,5 +116,5 @@ fn containers_spread_over_the_label_that_they_prefer() {
 ",
     );
     assert_eq!(opened.service("web").spread[0].topology, "datacenter");
-    opened.ends(&[("web", 6)]);
+    opened.expect_final_containers(&[("web", 6)]);
 }

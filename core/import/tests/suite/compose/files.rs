@@ -1,6 +1,6 @@
 //! Projects of several files: includes, `extends` and overrides.
 
-use super::{open, read, read_all, refused};
+use super::{assert_rejected, open, read, read_all};
 use switchyard_scenario::{Condition, RestartPolicy};
 
 #[test]
@@ -10,8 +10,8 @@ fn files_that_are_included_are_read() {
         ("compose.yaml", web),
         ("database.yaml", "services:\n  db:\n    image: postgres\n    command: [\n      x\n    ]\n"),
     ]);
-    assert_eq!(opened.needs("web"), ["db"]);
-    opened.ends(&[("web", 1), ("db", 1)]);
+    assert_eq!(opened.dependencies("web"), ["db"]);
+    opened.expect_final_containers(&[("web", 1), ("db", 1)]);
 }
 
 #[test]
@@ -72,12 +72,12 @@ services:
   cache: {image: redis}
 ";
     let opened = read(text);
-    assert_eq!(opened.needs("web"), ["cache"]);
-    opened.tells("database.yaml is included but missing: its services are left out");
-    opened.tells("web depends on db, which is not defined");
-    opened.ends(&[("web", 1), ("cache", 1)]);
-    read("include: [base.yaml]\nservices: {web: {restart: always}}").ends(&[("web", 1)]);
-    refused(
+    assert_eq!(opened.dependencies("web"), ["cache"]);
+    opened.expect_note("database.yaml is included but missing: its services are left out");
+    opened.expect_note("web depends on db, which is not defined");
+    opened.expect_final_containers(&[("web", 1), ("cache", 1)]);
+    read("include: [base.yaml]\nservices: {web: {restart: always}}").expect_final_containers(&[("web", 1)]);
+    assert_rejected(
         &[("compose.yaml", "include: [database.yaml]")],
         "there are no services in this file, and those that it includes are not beside it",
     );
@@ -85,7 +85,7 @@ services:
 
 #[test]
 fn files_that_include_each_other_are_refused() {
-    refused(
+    assert_rejected(
         &[("compose.yaml", "include: [a.yaml]"), ("a.yaml", "include:\n  - ./compose.yaml")],
         "a.yaml, line 2, column 5: files include each other: compose.yaml → a.yaml → compose.yaml",
     );
@@ -103,7 +103,7 @@ fn the_number_of_included_files_is_limited() {
 
 #[test]
 fn an_error_in_another_file_names_it() {
-    refused(
+    assert_rejected(
         &[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services:\n  db:\n    image: x\n    scale: many")],
         "db.yaml, line 4, column 12, services.db.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
@@ -140,15 +140,15 @@ fn a_service_may_extend_one_of_another_file() {
     assert_eq!(web.labels.len(), 2);
     assert_eq!(web.depends_on, [("db".to_owned(), Condition::Healthy)].into());
     assert_eq!(opened.service("worker").image.name, "base:1");
-    opened.tells("web depends on queue, which is not defined");
-    refused(
+    opened.expect_note("web depends on queue, which is not defined");
+    assert_rejected(
         &[
             ("compose.yaml", "services: {web: {extends: {file: a.yml, service: wbe}}}"),
             ("a.yml", "services: {web: {image: x}}"),
         ],
         "line 1, column 27, services.web.extends: there is no service \"wbe\" in that file (did you mean \"web\"?)",
     );
-    refused(
+    assert_rejected(
         &[
             ("compose.yaml", "services: {a: {extends: {file: b.yml, service: b}}}"),
             ("b.yml", "services: {b: {extends: {file: compose.yaml, service: a}}}"),
@@ -179,16 +179,16 @@ fn reset_and_override_tags_control_merging() {
         ),
     ]);
     assert_eq!(opened.names(), ["web", "db"]);
-    assert_eq!(opened.needs("web"), ["db"]);
+    assert_eq!(opened.dependencies("web"), ["db"]);
     let web = opened.service("web");
     assert_eq!(web.labels.get("c").map(String::as_str), Some("3"));
     assert_eq!(web.labels.len(), 1);
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
-    opened.tells_nothing_of("ports");
+    opened.expect_no_note("ports");
     // In a single file, the tags have nothing to override.
     let single_file = read("services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}");
     assert_eq!(single_file.service("web").image.name.as_str(), "nginx");
-    assert_eq!(single_file.needs("web").len(), 0);
+    assert_eq!(single_file.dependencies("web").len(), 0);
 }
 
 #[test]
@@ -196,9 +196,9 @@ fn an_override_file_applies_to_default_file_names() {
     let override_file = ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
     let opened = read_all(&[("docker-compose.yml", text), override_file]);
-    opened.tells("docker-compose.override.yml was found too");
-    opened.ends(&[("web", 2), ("tool", 1)]);
-    read_all(&[("production.yml", text), override_file]).ends(&[("web", 1)]);
+    opened.expect_note("docker-compose.override.yml was found too");
+    opened.expect_final_containers(&[("web", 2), ("tool", 1)]);
+    read_all(&[("production.yml", text), override_file]).expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
@@ -223,7 +223,7 @@ services:
     assert_eq!(opened.service("two").restart.policy, Some(RestartPolicy::Always));
     assert_eq!(opened.service("two").requests.memory, Some(1_024.0));
     assert_eq!(opened.service("three").replicas, 2);
-    refused(
+    assert_rejected(
         &[("compose.yaml", "services:\n  web: {image: x}\n  db: {image: y}\n  web: {image: z}\n")],
         "line 4, column 3, services: \"web\" is a duplicate key, first in line 2",
     );

@@ -1,6 +1,6 @@
 //! Settings of a service: image, health check, restart policy and dependencies.
 
-use super::{read, read_all, refused};
+use super::{assert_rejected, read, read_all};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
 
@@ -21,7 +21,7 @@ fn during_the_start_period_checks_are_made_every_5_s() {
     assert_eq!(check("slow").start_interval, None);
     assert_eq!(check("quick").start_interval, Some(Duration::from_secs(2)));
     assert_eq!(check("db").unhealthy, Unhealthy::Mark);
-    let ready: Vec<_> = opened.end(&[]).services.iter().map(|service| service.time_to_ready.unwrap()).collect();
+    let ready: Vec<_> = opened.run_to_end(&[]).services.iter().map(|service| service.time_to_ready.unwrap()).collect();
     assert!(ready[0] < 8.0, "two fetched and started, five to the first check: {ready:?}");
     assert!((41.0..44.0).contains(&ready[1]), "{ready:?}");
     assert!(ready[2] < 5.0, "{ready:?}");
@@ -36,7 +36,7 @@ fn an_unhealthy_container_keeps_running() {
 ",
     );
     let overrides = [("services.0.fails", "{after: {fixed: 20s}, how: hang, times: 1}"), ("until", "120s")];
-    let view = opened.end(&overrides);
+    let view = opened.run_to_end(&overrides);
     assert_eq!(view.services[0].ready, 0);
     assert_eq!(view.services[0].restarts, 0);
     assert_eq!(view.services[0].started, 1);
@@ -92,7 +92,7 @@ fn restart_policies_match_docker() {
 #[test]
 fn a_failing_container_restarts_quickly() {
     let opened = read("services: {web: {image: x, restart: always}}");
-    let view = opened.end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
+    let view = opened.run_to_end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
     assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
     assert_eq!(view.services[0].restarts, 3, "after 0.1, 0.2 and 0.4 s");
 }
@@ -105,7 +105,7 @@ fn long_image_names_and_digests_are_accepted() {
     );
     let opened = read(&format!("services:\n  app:\n    image: {image}\n  db: {{image: 'postgres@sha256:{digest}'}}\n"));
     assert_eq!(opened.service("app").image.name, image);
-    opened.ends(&[("app", 1), ("db", 1)]);
+    opened.expect_final_containers(&[("app", 1), ("db", 1)]);
 }
 
 #[test]
@@ -117,9 +117,9 @@ fn a_service_with_a_provider_has_no_image() {
   app: {image: myapp, depends_on: {db: {condition: service_healthy}, model: {condition: service_started}}}
 ",
     );
-    opened.tells("db comes from a provider (awesomecloud)");
-    opened.ends(&[("db", 1), ("model", 1), ("app", 1)]);
-    assert!(opened.end(&[]).services[2].time_to_ready < Some(5.0));
+    opened.expect_note("db comes from a provider (awesomecloud)");
+    opened.expect_final_containers(&[("db", 1), ("model", 1), ("app", 1)]);
+    assert!(opened.run_to_end(&[]).services[2].time_to_ready < Some(5.0));
 }
 
 #[test]
@@ -133,8 +133,8 @@ services:
 ",
     );
     assert_eq!(opened.names(), ["x-ray", "x-built"]);
-    opened.tells_nothing_of("x-");
-    opened.ends(&[("x-ray", 1), ("x-built", 1)]);
+    opened.expect_no_note("x-");
+    opened.expect_final_containers(&[("x-ray", 1), ("x-built", 1)]);
 }
 
 #[test]
@@ -148,23 +148,24 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
   admin: {image: admin, profiles: [debug, tools], depends_on: [db]}
 ",
     );
-    opened.tells("db belongs to a profile that is not active, and starts as web needs it");
-    opened.tells("admin belongs to a profile that is not active (debug, tools), so it is not started");
-    opened.ends(&[("web", 1), ("db", 1), ("disk", 1), ("trace", 0), ("admin", 0)]);
+    opened.expect_note("db belongs to a profile that is not active, and starts as web needs it");
+    opened.expect_note("admin belongs to a profile that is not active (debug, tools), so it is not started");
+    opened.expect_final_containers(&[("web", 1), ("db", 1), ("disk", 1), ("trace", 0), ("admin", 0)]);
 }
 
 #[test]
 fn where_every_service_has_a_profile_the_first_one_starts() {
     let opened = read("services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}");
-    opened.tells("every service belongs to a profile: those of \"cpu\" are started");
-    opened.ends(&[("cpu", 1), ("gpu", 0)]);
+    opened.expect_note("every service belongs to a profile: those of \"cpu\" are started");
+    opened.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
 }
 
 #[test]
 fn a_profile_without_a_name_is_active_where_no_other_is() {
     let text = "services: {small: {image: x, profiles: ['', small]}, large: {image: x, profiles: [large]}}";
-    read(text).ends(&[("small", 1), ("large", 0)]);
-    read_all(&[("compose.yaml", text), (".env", "COMPOSE_PROFILES=large")]).ends(&[("small", 0), ("large", 1)]);
+    read(text).expect_final_containers(&[("small", 1), ("large", 0)]);
+    read_all(&[("compose.yaml", text), (".env", "COMPOSE_PROFILES=large")])
+        .expect_final_containers(&[("small", 0), ("large", 1)]);
 }
 
 #[test]
@@ -181,11 +182,11 @@ services:
   late: {image: late, links: [db], depends_on: {db: {condition: service_healthy}}}
 ",
     );
-    assert_eq!(opened.needs("web"), ["cache", "db", "files"]);
-    assert_eq!(opened.needs("proxy"), vec!["web"]);
-    assert_eq!(opened.needs("helper"), vec!["db", "web"]);
+    assert_eq!(opened.dependencies("web"), ["cache", "db", "files"]);
+    assert_eq!(opened.dependencies("proxy"), vec!["web"]);
+    assert_eq!(opened.dependencies("helper"), vec!["db", "web"]);
     assert_eq!(opened.service("late").depends_on["db"], Condition::Healthy);
-    refused(
+    assert_rejected(
         &[("compose.yaml", "services:\n  web: {image: x, links: [databse]}\n  database: {image: y}")],
         "line 2, column 27, services.web.links.0: there is no service \"databse\": they are database, web \
          (did you mean \"database\"?)",
@@ -203,8 +204,8 @@ redis:
   image: redis
 ",
     );
-    assert_eq!(opened.needs("web"), ["redis"]);
-    opened.ends(&[("web", 1), ("redis", 1)]);
+    assert_eq!(opened.dependencies("web"), ["redis"]);
+    opened.expect_final_containers(&[("web", 1), ("redis", 1)]);
 }
 
 #[test]
@@ -228,9 +229,9 @@ volumes: {data: }
 ",
     );
     for part in ["develop of a service", "models of a service", "secrets of a service", "networks of the file"] {
-        opened.tells(part);
+        opened.expect_note(part);
     }
-    opened.ends(&[("web", 1)]);
+    opened.expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
@@ -242,5 +243,5 @@ fn a_service_awaited_to_complete_becomes_a_job() {
 ",
     );
     assert_eq!(opened.service("migrate").kind, ServiceKind::Job);
-    opened.ends(&[("web", 1), ("migrate", 1)]);
+    opened.expect_final_containers(&[("web", 1), ("migrate", 1)]);
 }

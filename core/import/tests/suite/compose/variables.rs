@@ -1,6 +1,6 @@
 //! Compose variables: interpolation, `.env` files, and notes on unset variables.
 
-use super::{open, read, read_all, refused};
+use super::{assert_rejected, open, read, read_all};
 use switchyard_scenario::RestartPolicy;
 
 #[test]
@@ -23,8 +23,10 @@ fn an_unset_variable_is_empty_and_reported() {
     assert_eq!(web.replicas, 1);
     assert_eq!(web.limits.cpu, None);
     assert_eq!(web.limits.memory, None);
-    opened.tells("variables that are not set, and so empty: COUNT, INTERVAL, MEMORY, OFF, PROCESSORS, RETRIES, WHEN");
-    opened.ends(&[("web", 1)]);
+    opened.expect_note(
+        "variables that are not set, and so empty: COUNT, INTERVAL, MEMORY, OFF, PROCESSORS, RETRIES, WHEN",
+    );
+    opened.expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
@@ -50,8 +52,8 @@ fn numbers_and_truth_values_may_come_out_of_variables() {
     assert_eq!(web.limits.cpu, Some(1.5));
     assert_eq!(web.limits.memory, Some(512.0));
     assert_eq!(web.restart.retries, Some(4));
-    opened.tells_nothing_of("variables");
-    opened.ends(&[("web", 3), ("db", 2)]);
+    opened.expect_no_note("variables");
+    opened.expect_final_containers(&[("web", 3), ("db", 2)]);
 }
 
 #[test]
@@ -73,23 +75,26 @@ COMPOSE_PROFILES=data,other
     assert_eq!(opened.service("web").image.name, "nginx:1.25");
     assert_eq!(opened.service("web").restart.policy, Some(RestartPolicy::Always));
     assert_eq!(opened.service("db").image.name, "registry.example.org:5000/team/db:1.25");
-    opened.ends(&[("web", 2), ("db", 1), ("tool", 0)]);
+    opened.expect_final_containers(&[("web", 2), ("db", 1), ("tool", 0)]);
 }
 
 #[test]
 fn an_unset_required_variable_is_reported_with_its_message() {
     let text = "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
     let opened = read(text);
-    opened.tells("PASSWORD must have a value (\"choose one\"), and none is known here: it is empty");
-    opened.ends(&[("db", 1)]);
-    read_all(&[("compose.yaml", text), (".env", "PASSWORD=x")]).tells_nothing_of("PASSWORD");
+    opened.expect_note("PASSWORD must have a value (\"choose one\"), and none is known here: it is empty");
+    opened.expect_final_containers(&[("db", 1)]);
+    read_all(&[("compose.yaml", text), (".env", "PASSWORD=x")]).expect_no_note("PASSWORD");
 }
 
 #[test]
 fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_service() {
     let opened = read("services: {app: {image: '${IMAGE}'}, api: {image: '${IMAGE}', build: .}}");
-    assert_eq!([opened.service("app"), opened.service("api")].map(|service| service.image.name.as_str()), ["app", "api (built)"]);
-    opened.tells("not set, and so empty: IMAGE");
+    assert_eq!(
+        [opened.service("app"), opened.service("api")].map(|service| service.image.name.as_str()),
+        ["app", "api (built)"]
+    );
+    opened.expect_note("not set, and so empty: IMAGE");
 }
 
 #[test]
@@ -100,7 +105,7 @@ fn the_name_of_the_project_is_a_variable_too() {
 
 #[test]
 fn an_invalid_value_is_reported_where_the_variable_is_used() {
-    refused(
+    assert_rejected(
         &[("compose.yaml", "services:\n  web: {image: x, scale: '$N'}"), (".env", "N=many")],
         "line 2, column 26, services.web.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
@@ -109,7 +114,7 @@ fn an_invalid_value_is_reported_where_the_variable_is_used() {
 #[test]
 fn an_invalid_env_line_is_reported() {
     let opened = read_all(&[("compose.yaml", "services: {web: {image: x}}"), (".env", "A=1\nwhat is this?\n")]);
-    opened.tells("line 2 of .env is not NAME=value");
+    opened.expect_note("line 2 of .env is not NAME=value");
 }
 
 #[test]
@@ -120,9 +125,9 @@ fn list_items_that_expand_to_nothing_are_removed() {
   db: {image: db}
 ",
     );
-    assert_eq!(opened.needs("web"), vec!["db"]);
+    assert_eq!(opened.dependencies("web"), vec!["db"]);
     assert_eq!(opened.service("web").image.name.as_str(), "web");
-    opened.ends(&[("web", 1), ("db", 1)]);
+    opened.expect_final_containers(&[("web", 1), ("db", 1)]);
 }
 
 #[test]

@@ -81,7 +81,7 @@ impl Message {
             Kind::AppendResponse => ("MsgAppResp", "AppendEntriesResponse"),
         };
         let message = json!({
-            "type": kind, "from": number(self.from), "to": number(self.to), "term": self.term, "index": self.index,
+            "type": kind, "from": etcd_node_id(self.from), "to": etcd_node_id(self.to), "term": self.term, "index": self.index,
             "logTerm": self.log_term, "entries": self.entries, "commit": self.commit, "reject": self.reject,
         });
         json!({"name": format!("{verb}{call}"), "msg": message})
@@ -96,20 +96,20 @@ impl Line {
             Action::Send(message) => message.to_event("Send"),
             Action::Receive(message) => message.to_event("Receive"),
         };
-        event["nid"] = json!(number(self.id));
-        event["state"] = json!({"term": term, "vote": vote.map_or("0".to_owned(), number), "commit": commit});
+        event["nid"] = json!(etcd_node_id(self.id));
+        event["state"] = json!({"term": term, "vote": vote.map_or("0".to_owned(), etcd_node_id), "commit": commit});
         event["role"] = json!(match role {
             Role::Follower | Role::PreCandidate => "StateFollower",
             Role::Candidate => "StateCandidate",
             Role::Leader => "StateLeader",
         });
         event["log"] = json!(last);
-        event["conf"] = json!([voters.iter().map(number).collect::<Vec<_>>(), []]);
+        event["conf"] = json!([voters.iter().map(etcd_node_id).collect::<Vec<_>>(), []]);
         // The sort key of `validate.sh` begins after the second colon, so the order of these keys matters.
         format!("{{\"tag\":\"trace\",\"ts\":{},\"event\":{event}}}\n", FIRST_TIME + position)
     }
 }
 
-/*>>etcd_node_id*/ fn number(id: ReplicaId) -> String {
+fn etcd_node_id(id: ReplicaId) -> String {
     (id.index() + 1).to_string()
 }

@@ -1,6 +1,6 @@
 //! Tests that each built-in store experiment behaves as its summary describes.
 
-use super::{BUILTINS, answers, judged, marks, shown, tells, verdict};
+use super::{BUILTINS, answers, marks, run_builtin, summary_contains, verdict, verdict_under};
 use switchyard_diagram::{Judged, Language, Options};
 use switchyard_history::Holds::{No, Yes};
 
@@ -16,21 +16,21 @@ fn each_level_meets_its_guarantee_and_violates_a_stronger_one() {
         ("writes-follow-reads", "monotonic-reads"),
         ("bounded-staleness", "linearizable"),
     ] {
-        let run = shown(name);
+        let run = run_builtin(name);
         assert_eq!(verdict(&run), Yes, "{name}");
-        assert_eq!(judged(&run, stronger), No, "{name}");
-        assert!(tells(&run, "A stronger model would not hold"), "{name}");
+        assert_eq!(verdict_under(&run, stronger), No, "{name}");
+        assert!(summary_contains(&run, "A stronger model would not hold"), "{name}");
     }
-    let eventual = shown("eventual");
-    assert_eq!(judged(&eventual, "monotonic-reads"), No);
+    let eventual = run_builtin("eventual");
+    assert_eq!(verdict_under(&eventual, "monotonic-reads"), No);
     assert_eq!(&eventual.broken, &None);
-    assert!(tells(&eventual, "all replicas are equal"));
+    assert!(summary_contains(&eventual, "all replicas are equal"));
 }
 
 #[test]
 fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
-    let plain = shown("linearizable");
-    let transactions = shown("transactions");
+    let plain = run_builtin("linearizable");
+    let transactions = run_builtin("transactions");
     assert_eq!([verdict(&plain), verdict(&transactions)], [Yes, Yes]);
     assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|actual| actual == answer)));
     assert_eq!(marks(&transactions, "leads").len(), 2);
@@ -38,37 +38,40 @@ fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
 
 #[test]
 fn quorums_are_linearizable_in_most_runs_but_not_in_the_busy_one() {
-    assert_eq!(["dynamo", "dynamo-write-back", "busy-register"].map(|name| verdict(&shown(name))), [Yes, Yes, No]);
-    let history = shown("busy-register").history.unwrap();
+    assert_eq!(
+        ["dynamo", "dynamo-write-back", "busy-register"].map(|name| verdict(&run_builtin(name))),
+        [Yes, Yes, No]
+    );
+    let history = run_builtin("busy-register").history.unwrap();
     assert_eq!(history.clients.len(), 5);
     assert_eq!(history.operations.len(), 100);
 }
 
 #[test]
 fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
-    let clocks = shown("last-writer-wins");
-    let vectors = shown("version-vectors");
+    let clocks = run_builtin("last-writer-wins");
+    let vectors = run_builtin("version-vectors");
     assert_eq!(answers(&clocks, "read"), ["1", "1", "3"]);
-    assert!(tells(&clocks, "were lost: 1."));
+    assert!(summary_contains(&clocks, "were lost: 1."));
     assert!(marks(&clocks, "x = 2").is_empty());
     assert_eq!(answers(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
-    assert!(tells(&vectors, "were lost: 0."));
-    assert!(tells(&vectors, "replaced: 0."));
+    assert!(summary_contains(&vectors, "were lost: 0."));
+    assert!(summary_contains(&vectors, "replaced: 0."));
 }
 
 #[test]
 fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
-    let run = shown("sloppy-quorum");
+    let run = run_builtin("sloppy-quorum");
     assert_eq!(answers(&run, "read"), ["2", "1", "2"]);
     assert_eq!(verdict(&run), No);
     assert_eq!(marks(&run, "keeps x = 2").len(), 2);
-    assert!(tells(&run, "all replicas are equal"));
+    assert!(summary_contains(&run, "all replicas are equal"));
 }
 
 #[test]
 fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
-    let unfenced = shown("lock-without-fencing");
-    let fenced = shown("lock-with-fencing");
+    let unfenced = run_builtin("lock-without-fencing");
+    let fenced = run_builtin("lock-with-fencing");
     assert_eq!(marks(&unfenced, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
     assert_eq!(verdict(&unfenced), No);
     assert_eq!(&unfenced.broken, &None);
@@ -79,15 +82,15 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
 
 #[test]
 fn a_late_release_frees_the_lock_of_the_next_holder() {
-    let violation = shown("lock-released-by-another").broken.unwrap();
+    let violation = run_builtin("lock-released-by-another").broken.unwrap();
     assert_eq!(violation.promise, "mutual_exclusion");
     assert_eq!(violation.text.en, "B and C hold the lock at the same time, with valid leases.");
 }
 
 #[test]
 fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
-    let careful = shown("election");
-    let careless = shown("election-two-leaders");
+    let careful = run_builtin("election");
+    let careless = run_builtin("election-two-leaders");
     assert_eq!(marks(&careful, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
     assert_eq!(marks(&careful, "elected").len(), 3);
     assert_eq!(&careful.broken, &None);
@@ -96,21 +99,21 @@ fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
 
 #[test]
 fn the_permit_of_a_crashed_client_passes_on() {
-    let run = shown("semaphore");
+    let run = run_builtin("semaphore");
     assert_eq!(marks(&run, "lease"), ["n1 ends the lease of A"]);
-    assert!(tells(&run, "Permits granted: 4. Most holders at one moment: 2."));
+    assert!(summary_contains(&run, "Permits granted: 4. Most holders at one moment: 2."));
     assert!(run.broken.is_none());
 }
 
 #[test]
 fn all_arrive_at_a_barrier_before_any_passes() {
-    let initials: String = marks(&shown("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
+    let initials: String = marks(&run_builtin("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
     assert_eq!(initials, "aaapppaaappp");
 }
 
 #[test]
 fn a_queue_gives_each_item_once() {
-    let run = shown("queue");
+    let run = run_builtin("queue");
     let mut taken = answers(&run, "dequeue");
     taken.sort();
     assert_eq!(verdict(&run), Yes);
@@ -119,9 +122,10 @@ fn a_queue_gives_each_item_once() {
 
 #[test]
 fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
-    let run = shown("configuration");
-    let versions =
-        |client| marks(&run, "version").iter().filter(|mark| mark.starts_with(client)).map(|mark| &mark[15..]).collect();
+    let run = run_builtin("configuration");
+    let versions = |client| {
+        marks(&run, "version").iter().filter(|mark| mark.starts_with(client)).map(|mark| &mark[15..]).collect()
+    };
     assert_eq!(verdict(&run), Yes);
     assert_eq!(['B', 'C'].map::<_, String>(versions), ["1234", "14"].map(String::from));
 }
@@ -129,11 +133,15 @@ fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
 #[test]
 fn recordings_repeat_and_are_in_the_order_of_time() {
     for (name, ..) in BUILTINS {
-        let run = shown(name);
-        assert_eq!(run, shown(name), "{name}");
+        let run = run_builtin(name);
+        assert_eq!(run, run_builtin(name), "{name}");
         assert!(run.marks.is_sorted_by_key(|mark| mark.at), "{name}");
         assert!(run.messages.is_sorted_by_key(|message| message.sent), "{name}");
-        assert!(run.messages.iter().all(|message| message.arrived.is_none_or(|at| at > message.sent) && message.to < run.lanes.len()));
+        assert!(
+            run.messages
+                .iter()
+                .all(|message| message.arrived.is_none_or(|at| at > message.sent) && message.to < run.lanes.len())
+        );
         assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
     }
 }
@@ -141,9 +149,9 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
 #[test]
 fn each_builtin_is_drawn_with_the_expected_verdict() {
     let violating = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
-        let judged = Judged::new(shown(name), None).unwrap();
+        let judged = Judged::new(run_builtin(name), None).unwrap();
         assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
-        judged.story(Language::En).holds == Some(false)
+        judged.caption(Language::En).holds == Some(false)
     });
     let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing lock-released-by-another election-two-leaders";
     assert_eq!(violating.collect::<Vec<_>>().join(" "), expected);

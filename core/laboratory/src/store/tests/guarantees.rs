@@ -1,18 +1,18 @@
 //! Tests that the store's guarantees hold under faults on every protocol, and fail without their mechanisms.
 
-use super::{Store, answers, hunt, marks, store, tells, verdict};
+use super::{Store, answers, hunt, marks, store, summary_contains, verdict};
 use crate::store::Level;
 use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
 
-/*>>PROTOCOLS*/ const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
+const PROTOCOLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
-/*>>store_with_protocol*/ fn on(control: &str, rest: &str) -> Store {
+fn store_with_protocol(control: &str, rest: &str) -> Store {
     store(&format!("{{control: {control}, {rest}}}"))
 }
 
-/*>>assert_guarantee_holds*/ fn assert_kept(store: &Store, seeds: Range<u64>) {
+fn assert_guarantee_holds(store: &Store, seeds: Range<u64>) {
     for seed in seeds {
         let counterexample =
             store.counterexample(seed, Condition::Guarantee).map(|store| serde_json::to_string(&store).unwrap());
@@ -22,11 +22,12 @@ use switchyard_history::Holds;
 
 #[test]
 fn each_level_holds_under_faults_on_every_protocol() {
-    for (control, protocol_index) in CONTROLS.into_iter().zip(0..) {
+    for (control, protocol_index) in PROTOCOLS.into_iter().zip(0..) {
         for (consistency, level_index) in Level::ALL.into_iter().zip(0..) {
-            let base = on(control, "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}");
+            let base =
+                store_with_protocol(control, "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}");
             let first_seed = (protocol_index * 10 + level_index) * 1_000;
-            assert_kept(&Store { consistency, ..base }, first_seed..first_seed + 3);
+            assert_guarantee_holds(&Store { consistency, ..base }, first_seed..first_seed + 3);
         }
     }
 }
@@ -36,11 +37,12 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
     for control in ["raft", "paxos", "multi_paxos", "zab", "primary_backup"] {
         for mix in ["{read: 1, cas: 2}", "{read: 1, write: 1, cas: 1, transaction: 2}"] {
             let control = format!("{{{control}: {{sync: 2ms, snapshot_entries: 4}}}}");
-            let store = on(&control, &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"));
-            assert_kept(&store, 0..4);
+            let store =
+                store_with_protocol(&control, &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"));
+            assert_guarantee_holds(&store, 0..4);
             let run = store.run(1);
             assert!(verdict(&run) == Holds::Yes, "{control}");
-            assert!(!tells(&run, "timed out"), "{control}");
+            assert!(!summary_contains(&run, "timed out"), "{control}");
         }
     }
 }
@@ -48,7 +50,7 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
 #[test]
 fn each_weaker_model_is_caught_breaking_linearizability() {
     for consistency in Level::ALL.into_iter().skip(1) {
-        let store = Store { consistency, ..on("raft", "clients: {operations: 15}") };
+        let store = Store { consistency, ..store_with_protocol("raft", "clients: {operations: 15}") };
         assert!(
             (0..20).any(|seed| store.counterexample(seed, Condition::Not(Level::Linearizable)).is_some()),
             "{consistency:?}"
@@ -58,7 +60,8 @@ fn each_weaker_model_is_caught_breaking_linearizability() {
 
 #[test]
 fn weak_quorums_violate_every_level_but_monotonic_writes() {
-    let weak_store = store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
+    let weak_store =
+        store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
     // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
     for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
         assert!((0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
@@ -74,7 +77,7 @@ fn each_read_can_choose_its_consistency() {
         {at: 120ms, client: A, read: x, via: n3, consistency: read_your_writes},
         {at: 130ms, client: B, read: x, via: n3, consistency: sequential},
         {at: 130ms, client: B, read: x}]";
-    let run = on("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}")).run(1);
+    let run = store_with_protocol("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}")).run(1);
     assert_eq!(answers(&run, "read"), ["0", "1", "0", "1"]);
 }
 
@@ -115,11 +118,14 @@ fn version_vectors_lose_no_write_where_clocks_do() {
 
 #[test]
 fn each_recipe_is_safe_under_faults_on_etcd_and_zookeeper() {
-    let mut controls = CONTROLS.into_iter().cycle();
+    let mut controls = PROTOCOLS.into_iter().cycle();
     for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
         for (style, control) in ["etcd", "zookeeper"].into_iter().zip(&mut controls) {
             let recipe = format!("recipe: {{kind: {kind}, style: {style}, rounds: 2, ttl: 200ms, hold: 50ms}}");
-            assert_kept(&on(control, &format!("until: 3s, clients: {{count: 4, timeout: 200ms}}, {recipe}")), 0..4);
+            assert_guarantee_holds(
+                &store_with_protocol(control, &format!("until: 3s, clients: {{count: 4, timeout: 200ms}}, {recipe}")),
+                0..4,
+            );
         }
     }
 }
@@ -134,7 +140,7 @@ fn watches_wake_clients_long_before_the_next_poll() {
             .run(1);
             let has_events = run.messages.iter().any(|message| message.label == "Event");
             assert!(has_events, "{kind}, {style}");
-            assert!(!tells(&run, "The time was over"), "{kind}, {style}");
+            assert!(!summary_contains(&run, "The time was over"), "{kind}, {style}");
         }
     }
 }

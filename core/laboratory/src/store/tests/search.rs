@@ -1,6 +1,6 @@
 //! Tests of the random search for counterexamples, of shrinking, and of probability estimates.
 
-use super::{Store, builtin, from_text, hunt, store, tells, verdict};
+use super::{Store, builtin, from_text, hunt, store, summary_contains, verdict};
 use switchyard_history::Holds;
 
 #[test]
@@ -36,7 +36,10 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
         let store = store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
         let counterexample = hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
         assert!(counterexample.store.script.len() <= 2, "{condition}");
-        assert_eq!(hunt(&counterexample.store, condition, counterexample.seed..counterexample.seed + 1).unwrap().steps_before, counterexample.steps);
+        assert_eq!(
+            hunt(&counterexample.store, condition, counterexample.seed..counterexample.seed + 1).unwrap().steps_before,
+            counterexample.steps
+        );
     }
 }
 
@@ -61,7 +64,7 @@ fn a_protocol_with_a_mistake_loses_a_write() {
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
     );
     let counterexample = hunt(&store, "a write was lost", 0..200).unwrap();
-    assert!(tells(&counterexample.store.run(counterexample.seed), "were lost: 1."));
+    assert!(summary_contains(&counterexample.store.run(counterexample.seed), "were lost: 1."));
     assert!(counterexample.steps <= 4);
 }
 

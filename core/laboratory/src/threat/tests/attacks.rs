@@ -8,25 +8,25 @@ use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
 use super::{builtin, parsed};
 use switchyard_base::clock::Duration;
 
-/*>>violates*/ fn breaks(threat: &Threat, seed: u64, guarantee: Guarantee) -> bool {
+fn violates(threat: &Threat, seed: u64, guarantee: Guarantee) -> bool {
     Sim::run(threat, seed).checker.violations.contains_key(&guarantee)
 }
 
-/*>>attack_outcomes*/ fn fates(threat: &Threat) -> Vec<AttackOutcome> {
+fn attack_outcomes(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
     Sim::run(threat, 1).attacker_state.attack_steps.iter().map(|attack_step| attack_step.outcome).collect()
 }
 
 /// Asserts that the built-in `name` violates `guarantee`, that enabling `defence` prevents this, and that the last attack then ends with `outcome`.
-/*>>assert_defence_works*/ fn duel(name: &str, guarantee: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
+fn assert_defence_works(name: &str, guarantee: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
     let unguarded = builtin(name);
     let guarded = builtin(name).with_toggled(defence);
     assert!(!unguarded.has_defence(defence));
     for seed in 0..10 {
-        assert!(breaks(&unguarded, seed, guarantee), "{name}, seed {seed}");
-        assert!(!breaks(&guarded, seed, guarantee), "{name} with {defence:?}, seed {seed}");
+        assert!(violates(&unguarded, seed, guarantee), "{name}, seed {seed}");
+        assert!(!violates(&guarded, seed, guarantee), "{name} with {defence:?}, seed {seed}");
     }
-    assert_eq!(fates(&guarded).last().copied(), outcome);
+    assert_eq!(attack_outcomes(&guarded).last().copied(), outcome);
 }
 
 fn refused(refusal: Refusal) -> Option<AttackOutcome> {
@@ -35,13 +35,28 @@ fn refused(refusal: Refusal) -> Option<AttackOutcome> {
 
 #[test]
 fn a_replayed_submit_fails_on_numbered_records_or_signed_commands() {
-    duel("replayed-submit", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::ReplayedRecord));
-    duel("replayed-submit", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::ReplayedSerial));
+    assert_defence_works(
+        "replayed-submit",
+        Guarantee::Authenticity,
+        Defence::Encryption,
+        refused(Refusal::ReplayedRecord),
+    );
+    assert_defence_works(
+        "replayed-submit",
+        Guarantee::Authenticity,
+        Defence::Signatures,
+        refused(Refusal::ReplayedSerial),
+    );
 }
 
 #[test]
 fn a_forged_heartbeat_fails_on_certificates() {
-    duel("forged-heartbeat", Guarantee::Detection, Defence::Certificates, refused(Refusal::NoCertificate));
+    assert_defence_works(
+        "forged-heartbeat",
+        Guarantee::Detection,
+        Defence::Certificates,
+        refused(Refusal::NoCertificate),
+    );
     let workers = |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
     assert_eq!(workers(builtin("forged-heartbeat")), [2]);
     assert_eq!(workers(builtin("forged-heartbeat").with_toggled(Defence::Certificates)), [2, 3]);
@@ -49,33 +64,33 @@ fn a_forged_heartbeat_fails_on_certificates() {
 
 #[test]
 fn an_impersonated_client_fails_on_tokens() {
-    duel("impersonated-client", Guarantee::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
+    assert_defence_works("impersonated-client", Guarantee::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
 }
 
 #[test]
 fn eavesdropping_fails_on_encryption() {
-    duel("eavesdropped-token", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
-    duel("curious-neighbour", Guarantee::Confidentiality, Defence::Encryption, None);
+    assert_defence_works("eavesdropped-token", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
+    assert_defence_works("curious-neighbour", Guarantee::Confidentiality, Defence::Encryption, None);
 }
 
 #[test]
 fn a_stolen_token_drains_nothing_beyond_its_role() {
-    duel("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
+    assert_defence_works("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
     let mut operator = builtin("stolen-token").with_toggled(Defence::Roles);
     operator.clients[0].role = Role::Operator;
-    assert!(breaks(&operator, 1, Guarantee::Availability));
+    assert!(violates(&operator, 1, Guarantee::Availability));
 }
 
 #[test]
 fn a_flood_fails_on_quotas() {
-    duel("stolen-token-flood", Guarantee::Availability, Defence::Quotas, refused(Refusal::Quota));
+    assert_defence_works("stolen-token-flood", Guarantee::Availability, Defence::Quotas, refused(Refusal::Quota));
 }
 
 #[test]
 fn a_stolen_token_expires() {
     let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
-    assert_eq!(fates(&threat), [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]);
-    assert!(!breaks(&threat, 1, Guarantee::Availability));
+    assert_eq!(attack_outcomes(&threat), [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]);
+    assert!(!violates(&threat, 1, Guarantee::Availability));
 }
 
 #[test]
@@ -84,7 +99,7 @@ fn a_stolen_key_serves_until_its_certificate_expires() {
     threat.attacker.stolen_keys = vec!["w1".to_owned()];
     threat.certificate_lifetime = Duration::from_millis(600);
     assert_eq!(
-        fates(&threat),
+        attack_outcomes(&threat),
         [AttackOutcome::Succeeded, AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::CertificateExpired)]
     );
 }
@@ -93,24 +108,39 @@ fn a_stolen_key_serves_until_its_certificate_expires() {
 fn a_stolen_key_opens_no_recorded_session() {
     let mut threat = builtin("curious-neighbour").with_toggled(Defence::Encryption);
     threat.attacker.stolen_keys = vec!["w1".to_owned(), "n1".to_owned()];
-    assert!(!breaks(&threat, 1, Guarantee::Confidentiality));
+    assert!(!violates(&threat, 1, Guarantee::Confidentiality));
 }
 
 #[test]
 fn an_altered_command_fails_on_signatures() {
-    duel("altered-command", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
-    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(AttackOutcome::MissingInput));
+    assert_defence_works(
+        "altered-command",
+        Guarantee::Authenticity,
+        Defence::Signatures,
+        refused(Refusal::NoSignature),
+    );
+    assert_defence_works(
+        "altered-command",
+        Guarantee::Authenticity,
+        Defence::Encryption,
+        Some(AttackOutcome::MissingInput),
+    );
 }
 
 #[test]
 fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
-    duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(AttackOutcome::Succeeded));
+    assert_defence_works(
+        "edited-audit-log",
+        Guarantee::TamperEvidence,
+        Defence::AuditChain,
+        Some(AttackOutcome::Succeeded),
+    );
     assert_eq!(Sim::run(&builtin("edited-audit-log").with_toggled(Defence::AuditChain), 1).checker.failed_audits, [1]);
 }
 
 #[test]
 fn an_outage_by_expiry_fails_on_rotation() {
-    duel("expired-certificate", Guarantee::Availability, Defence::Rotation, None);
+    assert_defence_works("expired-certificate", Guarantee::Availability, Defence::Rotation, None);
 }
 
 #[test]
@@ -124,7 +154,7 @@ fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_n
     let unguarded = Threat { defences: [].into(), ..outside.clone() };
     for seed in 0..10 {
         assert_eq!(
-            [&captured, &outside, &unguarded].map(|threat| breaks(threat, seed, Guarantee::ElectionSafety)),
+            [&captured, &outside, &unguarded].map(|threat| violates(threat, seed, Guarantee::ElectionSafety)),
             [true, false, true]
         );
     }
@@ -137,7 +167,7 @@ fn a_vote_for_a_stale_log_loses_a_committed_entry() {
           captured: [n3], links: [{between: [n1, n2], can: [drop]}],
           script: [{at: 80ms, tries: {drop: {between: [n1, n2], lasting: 1s}}}, {at: 80ms, tries: {vote_twice: n3}}]}}",
     );
-    assert!((0..10).any(|seed| breaks(&threat, seed, Guarantee::LeaderCompleteness)));
+    assert!((0..10).any(|seed| violates(&threat, seed, Guarantee::LeaderCompleteness)));
 }
 
 #[test]
@@ -154,7 +184,7 @@ fn an_attempt_needs_its_power() {
     {
         let mut threat = builtin(name);
         threat.attacker.links[0].can.retain(|granted| *granted != power);
-        assert_eq!(fates(&threat), [AttackOutcome::NotCapable], "{name}");
+        assert_eq!(attack_outcomes(&threat), [AttackOutcome::NotCapable], "{name}");
     }
 }
 

@@ -30,7 +30,7 @@ impl Fixpoint {
         }
         derivable.extend(seen.iter().map(|term| (term.clone(), true)));
         let mut fixpoint = Self(derivable);
-        while fixpoint.grows() {}
+        while fixpoint.apply_rules() {}
         fixpoint
     }
 
@@ -39,7 +39,7 @@ impl Fixpoint {
     }
 
     /// Applies every rule to every term once. Returns whether anything new was derived.
-    /*>>apply_rules*/ fn grows(&mut self) -> bool {
+    fn apply_rules(&mut self) -> bool {
         let mut found: Vec<&Term> = Vec::new();
         for (term, is_known) in &self.0 {
             match (term, is_known) {
@@ -173,6 +173,9 @@ fn with_every_defence_an_attacker_without_keys_can_only_delay() {
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
         let violations = Sim::run(&threat, seed).checker.violations;
-        assert!(violations.keys().all(|guarantee| *guarantee == Guarantee::Availability), "seed {seed}: {violations:?}");
+        assert!(
+            violations.keys().all(|guarantee| *guarantee == Guarantee::Availability),
+            "seed {seed}: {violations:?}"
+        );
     }
 }

@@ -93,7 +93,8 @@ impl Server {
                 return require(self.role == Role::Leader);
             }
             "Commit" if self.role == Role::Leader => {
-                let has_quorum = |index: &usize| self.matched.values().filter(|matched| *matched >= index).count() >= quorum;
+                let has_quorum =
+                    |index: &usize| self.matched.values().filter(|matched| *matched >= index).count() >= quorum;
                 self.state.commit = (1..=self.state.log.len()).rfind(has_quorum)?;
                 require(self.term_at(self.state.commit)? == self.state.term)?;
             }

@@ -1,6 +1,6 @@
 //! Tests the causes that a run reports for its unfinished work.
 
-use super::{page, run};
+use super::{run, summary_text};
 use switchyard_base::clock::Time;
 use switchyard_laboratory::LabInput;
 use switchyard_world::progress::Cause;
@@ -30,7 +30,8 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
         (Cause::NoRoom, 5, format!("{web}}}]")),
     ];
     for (cause, since, extra_yaml) in cases {
-        let unfinished = run(&format!("{TASK}{extra_yaml}")).progress().unfinished.unwrap_or_else(|| panic!("{extra_yaml}"));
+        let unfinished =
+            run(&format!("{TASK}{extra_yaml}")).progress().unfinished.unwrap_or_else(|| panic!("{extra_yaml}"));
         let found = (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
         assert_eq!(found, (cause, 1, since, false), "{extra_yaml}");
     }
@@ -65,13 +66,13 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
 
 #[test]
 fn summary_reports_the_unfinished_count_start_time_and_cause() {
-    let summary = page(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
+    let summary = summary_text(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
     assert!(
         summary.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
         "{summary}"
     );
     assert!(!summary.contains("liveness violated"), "{summary}");
-    assert!(!page(TASK).contains("unfinished"));
+    assert!(!summary_text(TASK).contains("unfinished"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that lapses.
 
-use super::{page, run, run_into};
+use super::{run, run_into, summary_text};
 use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
@@ -194,7 +194,7 @@ workload: [{{arrivals: {{poisson: {{rate: 2}}}}, service: {{exponential: {{mean:
 
 #[test]
 fn losing_hedged_attempts_are_cancelled_and_not_rejected() {
-    let summary = page(
+    let summary = summary_text(
         "until: 10s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 5s}]}]\npolicies: {retry: {hedge: {attempts: 2}}}",
     );
     assert!(summary.contains("2 arrived, 1 completed, 1 cancelled\n"), "{summary}");

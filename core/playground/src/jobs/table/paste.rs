@@ -50,7 +50,7 @@ impl PastedTable {
         table.notes.extend(time_units.iter().any(|unit| *unit != 1.0).then(|| unit_note(seconds)));
         let mut rows = Vec::new();
         for (index, task) in table.tasks.iter().enumerate() {
-            let mut job = Job::of(task);
+            let mut job = Job::from_task(task);
             let mut io = additions.io_bursts(0, index).to_vec();
             let io_times = io.iter_mut().flat_map(|burst| [&mut burst.after.0, &mut burst.length.0]);
             let deadline = job.deadline.as_mut().map(|deadline| &mut deadline.0);
@@ -90,7 +90,7 @@ impl PastedTable {
         let mut shared = None;
         for row in &mut rows {
             for column in [Column::Arrival, Column::Burst, Column::Deadline] {
-                let cell = &mut row[column.place()];
+                let cell = &mut row[column.index()];
                 for piece in attach_units(&std::mem::take(cell)).split_inclusive(DELIMITERS) {
                     let word = piece.trim_end_matches(DELIMITERS);
                     match split_unit(word).filter(|(number, _)| micros(number).is_some()) {

@@ -22,7 +22,7 @@ pub(super) struct Plan {
     profiles: Vec<AvailabilityProfile>,
     /// The resources that are free when no task runs, for each profile.
     capacities: Vec<Amounts>,
-    held: Vec<Held>,
+    held: Vec<RunningTask>,
     now: Time,
     /// The largest free amount of each resource in any interval released since this was last taken; `None` if nothing was released.
     pub max_freed: Option<Amounts>,
@@ -33,7 +33,7 @@ const EVERYTHING: Amounts = [u32::MAX as i64 - 1; 3];
 
 /// A running task.
 #[derive(Clone, Copy, PartialEq)]
-/*>>RunningTask*/ struct Held {
+struct RunningTask {
     task: TaskId,
     node: NodeId,
     end: Time,
@@ -47,7 +47,8 @@ impl Plan {
         let mut same_machines = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let profile = self.profiles.get(capacities.len());
-            same_machines &= profile.is_some_and(|profile| (profile.node, profile.speed) == (machine.node, machine.speed));
+            same_machines &=
+                profile.is_some_and(|profile| (profile.node, profile.speed) == (machine.node, machine.speed));
             capacities.push(machine.free.amounts());
         }
         same_machines &= capacities.len() == self.profiles.len();
@@ -62,7 +63,12 @@ impl Plan {
             let need = running.item.demand.amounts();
             (0..3).for_each(|resource| capacities[index][resource] += need[resource]);
             let end = running.since + self.profiles[index].time_for(running.item.remaining);
-            held.push(Held { task: running.item.task, node: running.node, end: end.max(now + Duration(1)), need });
+            held.push(RunningTask {
+                task: running.item.task,
+                node: running.node,
+                end: end.max(now + Duration(1)),
+                need,
+            });
         }
         self.now = now;
         if !same_machines || capacities != self.capacities {
@@ -88,13 +94,14 @@ impl Plan {
     }
 
     /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in the same order.
-    fn sync_running(&mut self, held: Vec<Held>) {
+    fn sync_running(&mut self, held: Vec<RunningTask>) {
         let previous = std::mem::replace(&mut self.held, held);
         let mut previous = previous.into_iter().peekable();
         for index in 0..self.held.len() {
             let running = self.held[index];
-            let is_same_task =
-                |other: &Held| (other.task, other.node, other.need) == (running.task, running.node, running.need);
+            let is_same_task = |other: &RunningTask| {
+                (other.task, other.node, other.need) == (running.task, running.node, running.need)
+            };
             while let Some(ended) = previous.next_if(|other| !is_same_task(other)) {
                 self.release(ended.node, self.now, ended.end, &ended.need);
             }
@@ -143,7 +150,8 @@ impl Plan {
         for profile in &mut self.profiles {
             let latest = best.map_or(Time::NEVER, |best| best.start);
             let reserved_from = current.filter(|slot| slot.node == profile.node).map_or(Time::NEVER, |slot| slot.start);
-            if let Some(start) = profile.earliest_start(&need, profile.time_for(item.remaining), latest, reserved_from) {
+            if let Some(start) = profile.earliest_start(&need, profile.time_for(item.remaining), latest, reserved_from)
+            {
                 let slot = ReservedSlot { start, node: profile.node };
                 best = Some(best.map_or(slot, |best| best.min(slot)));
             }
@@ -180,7 +188,7 @@ impl Plan {
     /// Records that a task starts running in its reserved slot.
     pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.held.push(Held { task: item.task, node: slot.node, end, need: item.demand.amounts() });
+            self.held.push(RunningTask { task: item.task, node: slot.node, end, need: item.demand.amounts() });
         }
     }
 

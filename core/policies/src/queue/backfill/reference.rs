@@ -156,7 +156,8 @@ impl ReferenceBackfill {
     fn plan(&mut self, now: Time, cluster: &Cluster) -> Plan {
         let empty = Plan::new(now, cluster);
         let mut plan = empty.clone();
-        let mut slots: Vec<_> = self.waiting.iter_mut().filter_map(|waiting| Some((waiting.slot.as_mut()?, &waiting.item))).collect();
+        let mut slots: Vec<_> =
+            self.waiting.iter_mut().filter_map(|waiting| Some((waiting.slot.as_mut()?, &waiting.item))).collect();
         sort_by_key(&mut slots, |(slot, item)| (slot.start.0, item.task.0));
         for (slot, item) in slots {
             slot.start = slot.start.max(now);
@@ -281,7 +282,7 @@ impl DifferentialHarness {
     }
 
     /// Advances time, and finishes the tasks that end meanwhile.
-    /*>>advance_time*/ fn pass(&mut self) {
+    fn advance_time(&mut self) {
         let next = self.running.iter().map(|(_, end)| *end).min().unwrap_or(u64::MAX);
         let step = self.now.0 + self.rng.below(60);
         self.now = Time(if self.rng.below(3) == 0 { next.min(step + 500) } else { next.min(step) });
@@ -323,7 +324,12 @@ impl DifferentialHarness {
                 queue.for_each(&mut |item| waiting.push(*item));
                 (waiting, queue.peek(self.now).copied(), queue.place())
             });
-            assert!(actual == expected, "seed {seed} at {:?}: {:#?}", self.now, [actual, expected].map(|(_, head, node)| (head, node)));
+            assert!(
+                actual == expected,
+                "seed {seed} at {:?}: {:#?}",
+                self.now,
+                [actual, expected].map(|(_, head, node)| (head, node))
+            );
             let (_, Some(head), Some(node)) = actual else { return };
             // Now and then the choice is ignored.
             if !self.machines[node.index()].free.fits(&head.demand) || self.rng.below(20) == 0 {
@@ -349,7 +355,7 @@ fn decisions_match_the_reference_implementation() {
             }
             harness.disturb();
             harness.start_all(seed);
-            harness.pass();
+            harness.advance_time();
             harness.start_all(seed);
         }
     }

@@ -23,11 +23,11 @@ pub(super) struct MinRequest {
 }
 
 /// The minimum over no tasks.
-/*>>EMPTY_MIN*/ const NOTHING: MinRequest =
+const EMPTY_MIN: MinRequest =
     MinRequest { need: Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX }, work: Duration(u64::MAX) };
 
 impl MinRequest {
-    /*>>from_item*/ fn of(item: &Item) -> Self {
+    fn from_item(item: &Item) -> Self {
         Self { need: item.demand, work: item.remaining }
     }
 
@@ -35,7 +35,7 @@ impl MinRequest {
         self.need.amounts()
     }
 
-    /*>>combine*/ fn with(&self, other: &Self) -> Self {
+    fn combine(&self, other: &Self) -> Self {
         let (a, b) = (&self.need, &other.need);
         let need = Resources { cpu: a.cpu.min(b.cpu), memory: a.memory.min(b.memory), disk: a.disk.min(b.disk) };
         Self { need, work: self.work.min(other.work) }
@@ -81,7 +81,7 @@ impl WaitList {
 
     /// Returns the minimum request over all waiting tasks.
     pub fn min_request(&self) -> MinRequest {
-        self.tree.first().copied().unwrap_or(NOTHING)
+        self.tree.first().copied().unwrap_or(EMPTY_MIN)
     }
 
     /// Returns whether another task can be pushed. If not, call [`WaitList::compact`] first.
@@ -94,12 +94,12 @@ impl WaitList {
         self.entries.retain(Option::is_some);
         self.first = 0;
         let width = (self.entries.len() * 3 / 2).next_power_of_two().max(16);
-        self.tree = vec![NOTHING; 2 * width - 1];
+        self.tree = vec![EMPTY_MIN; 2 * width - 1];
         for index in 0..self.entries.len() {
             self.tree[width - 1 + index] = self.leaf(index);
         }
         for node in (0..width - 1).rev() {
-            self.tree[node] = self.tree[2 * node + 1].with(&self.tree[2 * node + 2]);
+            self.tree[node] = self.tree[2 * node + 1].combine(&self.tree[2 * node + 2]);
         }
     }
 
@@ -124,7 +124,7 @@ impl WaitList {
     }
 
     fn leaf(&self, index: usize) -> MinRequest {
-        self.get(index).map_or(NOTHING, |waiting| MinRequest::of(&waiting.item))
+        self.get(index).map_or(EMPTY_MIN, |waiting| MinRequest::from_item(&waiting.item))
     }
 
     fn update_tree(&mut self, index: usize) {
@@ -132,7 +132,7 @@ impl WaitList {
         self.tree[node] = self.leaf(index);
         while node > 0 {
             node = (node - 1) / 2;
-            let min = self.tree[2 * node + 1].with(&self.tree[2 * node + 2]);
+            let min = self.tree[2 * node + 1].combine(&self.tree[2 * node + 2]);
             if self.tree[node] == min {
                 return;
             }

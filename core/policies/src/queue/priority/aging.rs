@@ -140,7 +140,9 @@ mod tests {
                         assert_eq!(queue.remove(task), reference.remove(task));
                     }
                     _ => {
-                        let rank = |entry: &&HeapEntry| (entry.key - queue.aging_credit(now, &entry.item), entry.tie, entry.item.task);
+                        let rank = |entry: &&HeapEntry| {
+                            (entry.key - queue.aging_credit(now, &entry.item), entry.tie, entry.item.task)
+                        };
                         let first = reference.iter().min_by_key(rank).map(|waiting| waiting.item);
                         assert_eq!(queue.first(now), first.as_ref());
                         assert_eq!(queue.pop(now), first.and_then(|first| reference.remove(first.task)));

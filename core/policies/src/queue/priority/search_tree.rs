@@ -11,7 +11,7 @@ type Link<R> = Option<Box<Node<R>>>;
 pub(super) struct SearchTree<R> {
     root: Link<R>,
     /// The highest bit that a key can have.
-    /*>>top_bit*/ top: u128,
+    top_bit: u128,
 }
 
 #[derive(Clone)]
@@ -24,12 +24,12 @@ struct Node<R> {
 impl<R: Copy + Ord> SearchTree<R> {
     /// Creates an empty tree for keys up to `max_key`, which must be above 0.
     pub fn new(max_key: u128) -> Self {
-        Self { root: None, top: 1 << max_key.ilog2() }
+        Self { root: None, top_bit: 1 << max_key.ilog2() }
     }
 
     pub fn insert(&mut self, mut point: Point<R>) {
         let mut link = &mut self.root;
-        let mut bit = self.top;
+        let mut bit = self.top_bit;
         while let Some(node) = link {
             if point < node.point {
                 std::mem::swap(&mut point, &mut node.point);
@@ -41,7 +41,7 @@ impl<R: Copy + Ord> SearchTree<R> {
     }
 
     pub fn remove(&mut self, key: u128) {
-        remove(&mut self.root, key, self.top);
+        remove(&mut self.root, key, self.top_bit);
     }
 
     pub fn min_point(&self) -> Option<Point<R>> {
@@ -50,7 +50,7 @@ impl<R: Copy + Ord> SearchTree<R> {
 
     pub fn min_up_to(&self, bound: u128) -> Option<Point<R>> {
         let mut link = &self.root;
-        let mut bit = self.top;
+        let mut bit = self.top_bit;
         let mut min = None;
         while let Some(node) = link {
             // A subtree left of the bound's path lies entirely within the bound, and its root is its minimum.

@@ -12,7 +12,8 @@ impl TenantQueues {
         let final_share = self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
         let share = |held: &Held| self.share(&held.item);
         let mut by_node = vec![Vec::new(); cluster.machines.iter().map(|machine| machine.node.index() + 1).max()?];
-        for (index, held) in cluster.held.iter().enumerate().filter(|(_, held)| final_share.is_less_than(&share(held))) {
+        for (index, held) in cluster.held.iter().enumerate().filter(|(_, held)| final_share.is_less_than(&share(held)))
+        {
             by_node[held.node.index()].push(index);
         }
         let mut best: Option<Vec<usize>> = None;
@@ -51,12 +52,17 @@ impl TenantQueues {
             for (position, &index) in candidates.iter().enumerate().rev() {
                 let item = &held[index].item;
                 let tenant = item.tenant.index();
-                let preempted = victims.iter().map(|&index: &usize| &held[index].item).filter(|victim| victim.tenant == item.tenant);
-                let holdings = preempted.fold(self.tenants[tenant].held, |holdings, victim| subtract_demand(&holdings, victim));
+                let preempted = victims
+                    .iter()
+                    .map(|&index: &usize| &held[index].item)
+                    .filter(|victim| victim.tenant == item.tenant);
+                let holdings =
+                    preempted.fold(self.tenants[tenant].held, |holdings, victim| subtract_demand(&holdings, victim));
                 let share = self.share_with(tenant, &holdings);
                 let share_after = self.share_with(tenant, &subtract_demand(&holdings, item));
                 // If the victim's tenant ended up tied with the waiting one, it could win the freed capacity back.
-                let keeps_enough = !share_after.is_less_than(&final_share) && self.share(head).is_less_than(&share_after);
+                let keeps_enough =
+                    !share_after.is_less_than(&final_share) && self.share(head).is_less_than(&share_after);
                 if keeps_enough && next.is_none_or(|(_, max_share)| max_share.is_less_than(&share)) {
                     next = Some((position, share));
                 }

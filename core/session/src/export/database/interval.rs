@@ -14,7 +14,11 @@ pub fn spread(estimate: Option<Estimate>) -> String {
         [Some(f64::INFINITY), ..] => "∞".to_owned(),
         [Some(mean), _, Some(high)] => {
             let half_width = high - mean;
-            let digits = if half_width > 0.0 { (1.0 - libm::floor(libm::log10(half_width))).clamp(0.0, 6.0) as usize } else { 4 };
+            let digits = if half_width > 0.0 {
+                (1.0 - libm::floor(libm::log10(half_width))).clamp(0.0, 6.0) as usize
+            } else {
+                4
+            };
             format!("{mean:.digits$} ± {half_width:.digits$}")
         }
         [Some(mean), ..] => format!("{mean:.4}"),
@@ -30,7 +34,7 @@ pub struct Axis {
 
 impl Axis {
     /// Creates an axis that covers `estimates`. Returns `None` if none is finite.
-    /*>>from_estimates*/ pub fn of(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
+    pub fn from_estimates(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
         let ends = estimates.flat_map(numbers).flatten().filter(|end| end.is_finite()).map(|end| (end, end));
         let (low, high) = ends.reduce(|(low, high), (end, _)| (low.min(end), high.max(end)))?;
         let min_step = if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) } / 5.0;
@@ -43,6 +47,11 @@ impl Axis {
         let count = (((high / step).ceil() - first) as u8).clamp(1, 10);
         let ticks = (0..=count).map(|index| (first + f64::from(index)) * step);
         Some(Self { ticks: ticks.map(|tick| (tick, format!("{tick:.digits$}"))).collect() })
+    }
+
+    /// The older name of [`Self::from_estimates`].
+    pub fn of(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
+        Self::from_estimates(estimates)
     }
 
     /// Returns the tick values and their labels, ascending.

@@ -91,8 +91,13 @@ impl Reached {
     }
 
     /// Returns the progress of the unfinished run in `world`.
-    /*>>from_world*/ pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
+    pub fn from_world(world: &World, fingerprint: Fingerprint) -> Self {
         Self { now: world.now(), events: world.next_seq().0, fingerprint: fingerprint.to_string(), ..Self::start() }
+    }
+
+    /// The older name of [`Self::from_world`].
+    pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
+        Self::from_world(world, fingerprint)
     }
 
     /// Returns the cells for the columns `state`, `reached_us`, `events`, `fingerprint` and `claims_met`.
@@ -127,13 +132,13 @@ impl Recorder {
         self.batch.add(Table::Documents, &row!["json", &end.json]);
         // Expectations apply only to the end of a run.
         if end.is_early {
-            return Reached { state: "stopped", ..Reached::of(world, fingerprint) };
+            return Reached { state: "stopped", ..Reached::from_world(world, fingerprint) };
         }
         for claim in &end.report.claims {
             let cells = row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
             self.batch.add(Table::Claims, &cells);
         }
-        Reached { state: "finished", claims_met: Some(end.report.is_met()), ..Reached::of(world, fingerprint) }
+        Reached { state: "finished", claims_met: Some(end.report.is_met()), ..Reached::from_world(world, fingerprint) }
     }
 
     /// Adds the pending rows that need names from `world`. Call this between steps, at least once every thousand steps.
@@ -175,10 +180,10 @@ impl Recorder {
         }
         let cells = row![task.0, &lifecycle.name, class.0, priority, arrival, work, first_run, ran, end, outcome, late];
         self.batch.add(Table::Tasks, &cells);
-        self.batch.add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt));
+        self.batch.add(Table::Tasks, &lifecycle.last.as_ref().map_or([Cell::Null; 9], attempt_cells));
         for (index, earlier) in (0_u32..).zip(&lifecycle.earlier) {
             self.batch.add(Table::EarlierAttempts, &row![task.0, index]);
-            self.batch.add(Table::EarlierAttempts, &attempt(earlier));
+            self.batch.add(Table::EarlierAttempts, &attempt_cells(earlier));
         }
     }
 
@@ -242,7 +247,17 @@ fn is_routine(kind: &EventKind) -> bool {
     }
 }
 
-/*>>attempt_cells*/ fn attempt(attempt: &Attempt) -> [Cell<'static>; 9] {
+fn attempt_cells(attempt: &Attempt) -> [Cell<'static>; 9] {
     let (requeued, reason) = attempt.requeued.unzip();
-    row![attempt.number, attempt.node.0, attempt.assigned, attempt.rule(), attempt.why.among, attempt.score, attempt.started, requeued, reason]
+    row![
+        attempt.number,
+        attempt.node.0,
+        attempt.assigned,
+        attempt.rule(),
+        attempt.why.among,
+        attempt.score,
+        attempt.started,
+        requeued,
+        reason
+    ]
 }

@@ -31,7 +31,7 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
 }
 
 /// Returns the number of seeds below `seeds` with which a job is left waiting. Set the environment variable `GANG_SEEDS` to test more.
-/*>>count_deadlocks*/ fn blocked(gangs: &[GangAdmission], seeds: u64) -> usize {
+fn count_deadlocks(gangs: &[GangAdmission], seeds: u64) -> usize {
     let base = built_in("gang-deadlock", &[("until", "null"), ("expect", "{}")]);
     let is_blocked = |seed: &u64| {
         let mut world = World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
@@ -44,8 +44,8 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
 #[test]
 fn two_gangs_that_fit_alone_never_block_one_another() {
     let seeds = std::env::var("GANG_SEEDS").map_or(3_000, |seeds| seeds.parse().unwrap());
-    assert_eq!(blocked(&[GangAdmission::Backfill, GangAdmission::Strict, GangAdmission::Skip], seeds), 0);
-    let one_by_one = blocked(&[GangAdmission::OneByOne], seeds / 10);
+    assert_eq!(count_deadlocks(&[GangAdmission::Backfill, GangAdmission::Strict, GangAdmission::Skip], seeds), 0);
+    let one_by_one = count_deadlocks(&[GangAdmission::OneByOne], seeds / 10);
     println!("blocked: 0 of {seeds}; placed one by one, {one_by_one} of {}", seeds / 10);
     assert!(one_by_one > 0);
 }
@@ -68,7 +68,7 @@ fn gang_start_times_match_the_standalone_algorithm() {
         let jobs = gangs.iter().enumerate().map(job).collect::<Vec<_>>().join(", ");
         for (key, admission) in [("strict", Admission::Strict), ("skip", Admission::Skip)] {
             let run =
-                Run::of(&parse(&format!("nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}")));
+                Run::to_end(&parse(&format!("nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}")));
             let waits = starts(6, &gangs, admission)
                 .into_iter()
                 .zip(gangs)
@@ -81,8 +81,8 @@ fn gang_start_times_match_the_standalone_algorithm() {
 #[test]
 fn a_reservation_lets_short_jobs_pass_and_does_not_delay_the_gang() {
     let waits = |gangs| {
-        let run = Run::of(&built_in("gang-backfill", &[("batch.gangs", gangs)]));
-        ["wide", "short"].map(|job| run.figure(&format!("jobs.{job}.wait")))
+        let run = Run::to_end(&built_in("gang-backfill", &[("batch.gangs", gangs)]));
+        ["wide", "short"].map(|job| run.metric(&format!("jobs.{job}.wait")))
     };
     assert_eq!([waits("backfill"), waits("strict")], [[55.0, 0.0], [55.0, 80.0]]);
     assert!(waits("skip")[0] > 150.0);
@@ -90,13 +90,13 @@ fn a_reservation_lets_short_jobs_pass_and_does_not_delay_the_gang() {
 
 #[test]
 fn a_gang_that_loses_a_member_stops_and_goes_on_from_its_checkpoint() {
-    let run = Run::of(&parse(
+    let run = Run::to_end(&parse(
         "nodes: [{count: 5}]
 script: [{at: 25s, remove_node: w2}]
 batch: {jobs: [{name: a, stages: [{tasks: 4, gang: 4, service: {fixed: 60s}, checkpoint: {every: 10s}}]}]}",
     ));
     assert!(run.events().any(|event| event == (25.0, JobEvent::GangStopped { job: 0, members: 3 })));
-    assert_eq!([run.figure("jobs.a.turnaround"), run.figure("batch.wasted")], [65.0, 4.0 * 5.0]);
+    assert_eq!([run.metric("jobs.a.turnaround"), run.metric("batch.wasted")], [65.0, 4.0 * 5.0]);
 }
 
 #[test]
@@ -104,13 +104,13 @@ fn members_beyond_the_minimum_start_as_capacity_frees_up() {
     let scenario =
         parse("nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}");
     assert_eq!(Run::until(&scenario, Time(SECOND)).batch().jobs[0].stages[0].running, 5);
-    assert_eq!(Run::of(&scenario).figure("jobs.a.turnaround"), 20.0);
+    assert_eq!(Run::to_end(&scenario).metric("jobs.a.turnaround"), 20.0);
 }
 
 #[test]
 fn a_gang_that_no_longer_fits_holds_no_other_back() {
     for gangs in ["strict", "backfill"] {
-        let run = Run::of(&parse(&format!(
+        let run = Run::to_end(&parse(&format!(
             "nodes: [{{count: 4}}]
 script: [{{at: 0s, remove_node: w1}}]
 batch:
@@ -119,6 +119,6 @@ batch:
     - {{name: large, arrival: 1s, stages: [{{tasks: 4, gang: 4, service: {{fixed: 10s}}}}]}}
     - {{name: small, arrival: 2s, stages: [{{tasks: 2, gang: 2, service: {{fixed: 10s}}}}]}}"
         )));
-        assert_eq!([run.figure("batch.done"), run.figure("jobs.small.wait")], [1.0, 0.0]);
+        assert_eq!([run.metric("batch.done"), run.metric("jobs.small.wait")], [1.0, 0.0]);
     }
 }

@@ -7,7 +7,7 @@ use switchyard_trace::trace::JobEvent;
 #[test]
 fn a_reducer_fetches_the_output_of_other_nodes_and_its_part_follows_the_skew() {
     let run = |skew: f64| {
-        Run::of(&parse(&format!(
+        Run::to_end(&parse(&format!(
             "nodes: [{{count: 4}}]
 network: {{bandwidth: 10}}
 batch:
@@ -19,9 +19,9 @@ batch:
         )))
     };
     // The maps run in two waves and output 160 units. A reducer needs half, of which three quarters are remote: 6 s.
-    assert_eq!(run(0.0).figure("makespan"), 20.0 + 6.0 + 30.0);
+    assert_eq!(run(0.0).metric("makespan"), 20.0 + 6.0 + 30.0);
     // The partitions are in the ratio 1 to 1/2, so the first has 4/3 of the mean size.
-    assert!((run(1.0).figure("makespan") - (20.0 + 36.0 * 4.0 / 3.0)).abs() < 0.001);
+    assert!((run(1.0).metric("makespan") - (20.0 + 36.0 * 4.0 / 3.0)).abs() < 0.001);
 }
 
 #[test]
@@ -34,10 +34,10 @@ fn delay_scheduling_improves_data_locality() {
         let text = format!(
             "nodes: [{{count: 20}}]\nnetwork: {{bandwidth: 25}}\nbatch: {{locality_wait: {wait}, jobs: [{jobs}]}}"
         );
-        let run = Run::of(&parse(&text));
+        let run = Run::to_end(&parse(&text));
         let fetches = run.events().filter(|event| matches!(event.1, JobEvent::InputFetching { shuffle: false, .. }));
-        assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.figure("batch.locality"))).round());
-        run.figure("batch.locality")
+        assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.metric("batch.locality"))).round());
+        run.metric("batch.locality")
     };
     assert!(locality("0s") < 0.6, "{} and {}", locality("0s"), locality("10s"));
     assert!(locality("10s") > 0.9, "{} and {}", locality("0s"), locality("10s"));
@@ -46,12 +46,12 @@ fn delay_scheduling_improves_data_locality() {
 #[test]
 fn speculative_copies_cut_the_makespan() {
     // The scenario's summary quotes this makespan for the run without speculation.
-    assert_eq!(Run::of(&built_in("mapreduce", &[("batch.speculate", "false")])).figure("makespan").round(), 362.0);
+    assert_eq!(Run::to_end(&built_in("mapreduce", &[("batch.speculate", "false")])).metric("makespan").round(), 362.0);
     let mut ratios = Vec::new();
     for seed in 1..=20 {
         let seed = seed.to_string();
         let run = |speculate| {
-            Run::of(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
+            Run::to_end(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
         };
         let with_copies = run("true");
         let without_copies = run("false");
@@ -60,7 +60,7 @@ fn speculative_copies_cut_the_makespan() {
         assert_eq!(with_copies.view.tally.rejected, u64::from(with_copies.batch().copies), "seed {seed}");
         assert_eq!(without_copies.batch().copies, 0);
         assert_eq!(without_copies.batch().wasted, 0.0);
-        ratios.push(with_copies.figure("makespan") / without_copies.figure("makespan"));
+        ratios.push(with_copies.metric("makespan") / without_copies.metric("makespan"));
     }
     ratios.sort_by(f64::total_cmp);
     println!("makespan with copies over that without: {:.2} ({:.2} to {:.2})", ratios[10], ratios[0], ratios[19]);
@@ -70,7 +70,7 @@ fn speculative_copies_cut_the_makespan() {
 
 /// Runs eight one-minute tasks on ten nodes, with speculative execution.
 fn speculating(stage: &str, script: &str) -> Run {
-    Run::of(&parse(&format!(
+    Run::to_end(&parse(&format!(
         "until: 1h
 nodes: [{{count: 10}}]
 script: [{script}]
@@ -83,7 +83,7 @@ fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
     assert_eq!(speculating("", "").batch().copies, 0);
     for fault in ["slow: {node: w1, factor: 0.1}", "pause: w1", "crash: w1"] {
         let run = speculating("", &format!("{{at: 1s, {fault}}}"));
-        assert_eq!(run.figure("jobs.j.turnaround"), 90.0, "{fault}");
+        assert_eq!(run.metric("jobs.j.turnaround"), 90.0, "{fault}");
         assert_eq!(run.batch().copies_won, 1, "{fault}");
     }
     let skewed = speculating(", skew: 1.5", "");

@@ -6,7 +6,7 @@ use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::world::World;
 
-/*>>random_scenario_yaml*/ fn text(seed: u64) -> String {
+fn random_scenario_yaml(seed: u64) -> String {
     let mut rng = Rng::stream(seed, "jobs");
     let mut pick = |options: &[&'static str]| options[rng.below(options.len() as u64) as usize];
     let mut jobs = String::new();
@@ -66,10 +66,10 @@ fn every_job_ends_and_every_task_ends_once() {
     let mut preempted = 0;
     let mut copies = 0;
     for seed in 0..seeds {
-        let run = Run::of(&parse(&text(seed)));
+        let run = Run::to_end(&parse(&random_scenario_yaml(seed)));
         let tally = run.view.tally;
-        assert_eq!(run.batch().done, 5, "{}", text(seed));
-        assert_eq!(tally.completed + tally.rejected, tally.arrived, "{}", text(seed));
+        assert_eq!(run.batch().done, 5, "{}", random_scenario_yaml(seed));
+        assert_eq!(tally.completed + tally.rejected, tally.arrived, "{}", random_scenario_yaml(seed));
         assert_eq!(run.view.central.length, 0, "seed {seed}");
         assert_eq!(tally.running, 0, "seed {seed}");
         assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
@@ -89,7 +89,7 @@ fn every_job_ends_and_every_task_ends_once() {
 #[test]
 fn cloned_world_gives_the_same_metrics_without_an_event_sink() {
     for seed in 0..3 {
-        let mut world = World::new(&parse(&text(seed))).unwrap();
+        let mut world = World::new(&parse(&random_scenario_yaml(seed))).unwrap();
         world.run("5s".parse().unwrap(), &mut Fingerprint::default());
         let mut clone = world.clone();
         world.run(world.until(), &mut Fingerprint::default());

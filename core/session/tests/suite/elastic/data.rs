@@ -51,7 +51,8 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
             } else {
                 layout.join(new)
             }
-            for (before, after) in before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after) {
+            for (before, after) in before.into_iter().zip(primaries(&layout)).filter(|(before, after)| before != after)
+            {
                 assert!(if leaves { before == members[index] } else { after == new }, "{partitioner:?}");
             }
             let mut holders = layout.holders(7, 3);
@@ -65,7 +66,7 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
 #[test]
 fn reads_follow_their_shard_and_none_fails_during_a_planned_move() {
     let key = (0..).map(|number| format!("k{number}")).find(|key| shard_of(key, 2) == 1).unwrap();
-    let run = Run::of(&parse(&format!(
+    let run = Run::to_end(&parse(&format!(
         "until: 10s
 nodes: [{{}}]
 workload: [{{class: reads, key: {key}, arrivals: {{deterministic: {{every: 1s}}}}, service: {{fixed: 100ms}}, limit: 8}}]
@@ -85,9 +86,9 @@ script: [{{at: 3s, add_node: {{}}}}]"
 }
 
 /// Runs reads on four nodes with a failure detector, while a fifth node joins at 1 s.
-/*>>run_with_joining_node*/ fn joining(seed: u64, control: &str, replicas: u16, script: &str) -> Run {
+fn run_with_joining_node(seed: u64, control: &str, replicas: u16, script: &str) -> Run {
     let partitioner = ["ring", "rendezvous", "jump", "modulo", "ranges"][seed as usize % 5];
-    Run::of(&parse(&format!(
+    Run::to_end(&parse(&format!(
         "seed: {seed}
 until: 16s
 control: {control}
@@ -101,17 +102,17 @@ script: [{{at: 1s, add_node: {{}}}}, {script}]"
 }
 
 #[track_caller]
-/*>>assert_data_intact*/ fn assert_whole(run: &Run, seed: u64) {
+fn assert_data_intact(run: &Run, seed: u64) {
     let names = ["tally.completed", "data.failed_reads", "data.lost", "data.under_replicated", "data.pending"];
-    assert_eq!(names.map(|name| run.figure(name)), [60.0, 0.0, 0.0, 0.0, 0.0], "seed {seed}");
+    assert_eq!(names.map(|name| run.metric(name)), [60.0, 0.0, 0.0, 0.0, 0.0], "seed {seed}");
 }
 
 #[test]
 fn a_join_and_a_drain_fail_no_read_even_with_one_copy() {
     for seed in 0..20 {
-        let run = joining(seed, "none", 1, "{at: 2s, drain: w2}, {at: 14s, remove_node: w2}");
-        assert_whole(&run, seed);
-        assert_eq!(run.figure("data.misdirected"), 0.0, "seed {seed}");
+        let run = run_with_joining_node(seed, "none", 1, "{at: 2s, drain: w2}, {at: 14s, remove_node: w2}");
+        assert_data_intact(&run, seed);
+        assert_eq!(run.metric("data.misdirected"), 0.0, "seed {seed}");
     }
 }
 
@@ -125,10 +126,10 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
         let node = 1 + rng.below(5);
         let restart = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
         let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &restart } else { "" });
-        let run = joining(seed, "none", 2, &script);
-        assert_whole(&run, seed);
-        aborted += run.figure("data.aborted");
-        lost += if seed < 5 { joining(seed, "none", 1, &script).figure("data.lost") } else { 0.0 };
+        let run = run_with_joining_node(seed, "none", 2, &script);
+        assert_data_intact(&run, seed);
+        aborted += run.metric("data.aborted");
+        lost += if seed < 5 { run_with_joining_node(seed, "none", 1, &script).metric("data.lost") } else { 0.0 };
     }
     assert!(aborted >= 10.0, "{aborted} aborted, {lost} lost with one copy");
     assert!(lost >= 10.0, "{aborted} aborted, {lost} lost with one copy");
@@ -137,25 +138,26 @@ fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
 #[test]
 fn the_shard_map_outlives_its_leader() {
     for (seed, control) in [(1, "raft"), (2, "multi_paxos"), (3, "zab")] {
-        let run = joining(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
-        assert_whole(&run, seed);
-        let recorded = run.adjustments().filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. })).count();
+        let run = run_with_joining_node(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
+        assert_data_intact(&run, seed);
+        let recorded =
+            run.adjustments().filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. })).count();
         assert!(recorded >= 16, "{control}: {recorded}");
-        assert!(run.figure("control.offices") >= 2.0, "{control}: {recorded}");
+        assert!(run.metric("control.offices") >= 2.0, "{control}: {recorded}");
     }
 }
 
 #[test]
 fn every_read_of_a_lost_shard_fails_and_is_counted() {
-    let run = Run::of(&built_in("shard-crash", &[("data.replicas", "1")]));
-    assert!(run.figure("data.lost") >= 10.0);
-    assert!(run.figure("data.failed_reads") >= 50.0);
-    assert_eq!(run.figure("data.failed_reads"), run.figure("tally.rejected"));
+    let run = Run::to_end(&built_in("shard-crash", &[("data.replicas", "1")]));
+    assert!(run.metric("data.lost") >= 10.0);
+    assert!(run.metric("data.failed_reads") >= 50.0);
+    assert_eq!(run.metric("data.failed_reads"), run.metric("tally.rejected"));
 }
 
 #[test]
 fn a_node_of_a_pool_hands_its_shards_over_before_it_goes() {
-    let run = Run::of(&parse(
+    let run = Run::to_end(&parse(
         "until: 2m
 nodes: [{}]
 services: [{name: web, replicas: 3, requests: {cpu: 1}}]
@@ -165,15 +167,15 @@ autoscale:
   pools: [{name: more, node: {}, max: 2}]
   nodes: {every: 1s, unneeded: 1s, delay_after_add: 1s}",
     ));
-    assert_eq!(["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.figure(name)), [2.0, 0.0, 0.0]);
-    assert!(run.figure("data.moved") >= 30.0);
+    assert_eq!(["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.metric(name)), [2.0, 0.0, 0.0]);
+    assert!(run.metric("data.moved") >= 30.0);
 }
 
 #[test]
 fn replicas_that_are_spread_over_zones_outlive_a_zone() {
     for partitioner in ["rendezvous", "jump", "ring", "ranges", "modulo"] {
         let lost = |spread: &str| {
-            let run = Run::of(&parse(&format!(
+            let run = Run::to_end(&parse(&format!(
                 "until: 20s
 nodes: [{{name: a, count: 3, labels: {{zone: a}}}}, {{name: b, count: 2, labels: {{zone: b}}}}]
 data: {{shards: 60, size: 1, rate: 100, replicas: 2, partitioner: {partitioner}{spread}}}
@@ -184,7 +186,7 @@ script:
   - {{at: 10s, crash: a3}}
   - {{at: 10s, crash: a4}}"
             )));
-            run.figure("data.lost")
+            run.metric("data.lost")
         };
         assert!(lost(", spread_by: zone") == 0.0, "{partitioner}");
         assert!(lost("") > 0.0, "{partitioner}");

@@ -15,7 +15,7 @@ fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
 }
 
 /// Builds a scenario that reproduces a `kube/hpa` reference case at the autoscaler's first evaluation. Each ready container has a node, unready ones find none, and one without metrics gets its node just before the evaluation. The load consists of requests for 0.1 CPU that outlast the run. A custom metric's value is represented by 100 requests, with the target scaled to match.
-/*>>scenario_for_case*/ fn staged(case: &Value) -> String {
+fn scenario_for_case(case: &Value) -> String {
     let replicas = case["current_replicas"].as_u64().unwrap();
     let pods = case["pods"].as_array().cloned().unwrap_or_default();
     let unready = pods.iter().filter(|pod| pod["state"] == "unready").count() as u64;
@@ -55,14 +55,14 @@ fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
     let cases = hpa["cases"].as_array().unwrap();
     assert_eq!(cases.len(), 6);
     for case in cases {
-        let run = Run::of(&parse(&staged(case)));
-        assert_eq!(Some(run.figure("services.web.desired")), case["expect"].as_f64(), "{case}");
+        let run = Run::to_end(&parse(&scenario_for_case(case)));
+        assert_eq!(Some(run.metric("services.web.desired")), case["expect"].as_f64(), "{case}");
     }
 }
 
 /// Runs a service that starts with one container and receives `requests` requests that outlast the run.
 fn flooded(requests: usize, scaler: &str) -> Run {
-    Run::of(&parse(&format!(
+    Run::to_end(&parse(&format!(
         "until: 80s
 nodes: [{{cpu: 100}}]
 workload: [{{class: requests, tasks: [{}]}}]
@@ -75,7 +75,9 @@ autoscale: {{services: [{{service: web, class: requests, metric: backlog, target
 #[test]
 fn policies_and_bounds_limit_scale_up() {
     use ScaleLimit::{Bounds, Policy};
-    let steps = |scaler| decisions(&flooded(50, scaler)).into_iter().map(|(_, replicas, _, limit)| (replicas, limit)).collect::<Vec<_>>();
+    let steps = |scaler| {
+        decisions(&flooded(50, scaler)).into_iter().map(|(_, replicas, _, limit)| (replicas, limit)).collect::<Vec<_>>()
+    };
     let doubling = [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
     assert_eq!(steps("max: 100"), doubling);
     assert_eq!(steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"), [(4, Some(Policy)), (6, Some(Bounds))]);
@@ -110,7 +112,7 @@ fn schedule_raises_replicas_and_the_stabilization_window_holds_them() {
 
 #[test]
 fn a_window_ends_the_oscillation_and_an_initialization_period_the_stampede() {
-    let metric = |key, overrides: &[_], name| Run::of(&built_in(key, overrides)).figure(name);
+    let metric = |key, overrides: &[_], name| Run::to_end(&built_in(key, overrides)).metric(name);
     let window = [("autoscale.services.0.down.window", "5m")];
     assert!(metric("autoscaler-oscillates", &window, "autoscalers.web.reversals") <= 1.0);
     let initialization = [("autoscale.services.0.initialization", "90s")];
@@ -119,13 +121,13 @@ fn a_window_ends_the_oscillation_and_an_initialization_period_the_stampede() {
 
 #[test]
 fn a_forecast_has_containers_ready_before_the_wave() {
-    let p99 = |overrides: &[_]| Run::of(&built_in("predictive-scaling", overrides)).figure("all.turnaround.p99");
+    let p99 = |overrides: &[_]| Run::to_end(&built_in("predictive-scaling", overrides)).metric("all.turnaround.p99");
     assert!(2.0 * p99(&[]) < p99(&[("autoscale.services.0.predict", "null")]));
 }
 
 #[test]
 fn recommended_cpu_request_is_steady_usage_plus_a_margin() {
-    let run = Run::of(&parse(
+    let run = Run::to_end(&parse(
         "until: 10m
 nodes: [{cpu: 4}]
 workload: [{class: requests, cpu: 0.4, tasks: [{work: 1h}]}]
@@ -133,14 +135,14 @@ services: [{name: web, requests: {cpu: 2}}]
 autoscale: {services: [{service: web, class: requests, max: 1, target: 50}]}",
     ));
     // A bucket of the histogram is 5 % wide.
-    assert!((0.4 * 1.15..0.42 * 1.15).contains(&run.figure("autoscalers.web.cpu.target")));
+    assert!((0.4 * 1.15..0.42 * 1.15).contains(&run.metric("autoscalers.web.cpu.target")));
 }
 
 #[test]
 fn no_more_requests_run_than_containers_have_slots_whoever_leads() {
     for (control, queue) in [("none", "fcfs"), ("none", "sjf"), ("raft", "fcfs")] {
         let crash = if control == "raft" { "{at: 4s, crash: leader}" } else { "" };
-        let run = Run::of(&parse(&format!(
+        let run = Run::to_end(&parse(&format!(
             "until: 25s
 control: {control}
 nodes: [{{count: 3, cpu: 2}}]

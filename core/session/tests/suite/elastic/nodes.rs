@@ -8,7 +8,7 @@ use switchyard_world::world::World;
 
 /// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed node.
 fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
-    Run::of(&parse(&format!(
+    Run::to_end(&parse(&format!(
         "until: 15m
 nodes: [{{cpu: 0.5, price: 0}}]
 services: [{{name: web, replicas: {replicas}, requests: {{cpu: 1}}, {service}}}]
@@ -50,7 +50,7 @@ fn the_expander_chooses_and_starting_nodes_are_not_ordered_again() {
         let run = cluster(replicas, "", &format!("expander: {expander}"), "");
         assert_eq!(orders(&run), [order], "{expander}");
         assert_eq!(
-            [run.figure("services.web.ready"), run.figure("services.web.time_to_ready")],
+            [run.metric("services.web.ready"), run.metric("services.web.time_to_ready")],
             [replicas.into(), 70.0]
         );
     }
@@ -65,14 +65,14 @@ fn no_node_is_ordered_for_a_container_that_it_would_not_take() {
 fn unneeded_nodes_are_removed_one_at_a_time_after_the_delay() {
     let run = cluster(6, "", "", "{at: 295s, scale: {service: web, replicas: 0}}");
     assert_eq!(retirements(&run), [360, 370, 380].map(|second| (second, Retirement::Unneeded)));
-    assert_eq!(run.figure("pools.nodes"), 0.0);
+    assert_eq!(run.metric("pools.nodes"), 0.0);
 }
 
 #[test]
 fn disruption_budget_or_anti_affinity_prevents_node_removal() {
     let nodes = |service| {
         let script = "{at: 2m, scale: {service: web, replicas: 2}}";
-        cluster(16, service, "expander: priority", script).figure("pools.nodes")
+        cluster(16, service, "expander: priority", script).metric("pools.nodes")
     };
     assert_eq!(nodes(""), 1.0);
     assert_eq!(nodes("budget: {max_unavailable: 0}"), 2.0);
@@ -83,8 +83,8 @@ fn disruption_budget_or_anti_affinity_prevents_node_removal() {
 #[test]
 fn consolidation_replaces_several_nodes_by_one_that_costs_less() {
     let run = cluster(6, "", "consolidate: true, at_once: 1", "");
-    assert_eq!(["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.figure(name)), [3.0, 1.0, 6.0]);
-    assert_eq!(cluster(4, "", "consolidate: true, at_once: 1", "").figure("pools.replaced"), 0.0, "6 is less than 7");
+    assert_eq!(["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.metric(name)), [3.0, 1.0, 6.0]);
+    assert_eq!(cluster(4, "", "consolidate: true, at_once: 1", "").metric("pools.replaced"), 0.0, "6 is less than 7");
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn spot_nodes_and_consolidation_keep_the_budget() {
 #[test]
 fn waiting_tasks_get_nodes_and_none_is_cut_short() {
     for control in ["none", "raft"] {
-        let run = Run::of(&parse(&format!(
+        let run = Run::to_end(&parse(&format!(
             "until: 20s
 control: {control}
 nodes: [{{}}]
@@ -118,7 +118,7 @@ autoscale:
   nodes: {{every: 1s, threshold: 0.6, unneeded: 1s, delay_after_add: 1s}}",
             "{work: 4s},".repeat(7)
         )));
-        let metrics = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.figure(name));
+        let metrics = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.metric(name));
         assert_eq!(metrics, [7.0, 0.0, 2.0, 0.0], "{control}");
     }
 }
@@ -136,14 +136,14 @@ fn a_script_may_name_a_node_of_a_pool() {
 
 #[test]
 fn spot_node_can_be_reclaimed_before_the_control_plane_records_it() {
-    let run = Run::of(&parse(
+    let run = Run::to_end(&parse(
         "until: 3s
 control: raft
 nodes: [{}]
 autoscale: {pools: [{name: spot, node: {}, min: 1, max: 1, spot: {lifetime: 1us, notice: 0}}], nodes: {every: 1s}}
 script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
     ));
-    assert!(run.figure("pools.reclaimed") >= 2.0);
+    assert!(run.metric("pools.reclaimed") >= 2.0);
 }
 
 /// Recomputes the bill from the events in integers, at prices high enough that a cent is a tiny part of it.
@@ -153,7 +153,7 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
         let seed = seed.to_string();
         let paths = ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"];
         let overrides = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
-        let run = Run::of(&built_in("spot-and-consolidation", &overrides));
+        let run = Run::to_end(&built_in("spot-and-consolidation", &overrides));
         let mut lifetimes = vec![0..run.view.now.0; run.view.workers.len()];
         for event in run.trace.iter() {
             match event.kind {
@@ -167,8 +167,13 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
             Some("spot") => 61_234,
             _ => 100_001,
         };
-        let sum: u64 =
-            run.view.workers.iter().zip(lifetimes).map(|(node, lifetime)| (lifetime.end - lifetime.start) * cents(&node.name)).sum();
+        let sum: u64 = run
+            .view
+            .workers
+            .iter()
+            .zip(lifetimes)
+            .map(|(node, lifetime)| (lifetime.end - lifetime.start) * cents(&node.name))
+            .sum();
         let expected = (sum + 1_800_000_000) / 3_600_000_000;
         let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
         let sum_of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();

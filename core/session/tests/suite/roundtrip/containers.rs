@@ -57,7 +57,7 @@ fn term() -> BoxedStrategy<PodTerm> {
     term.boxed()
 }
 
-/*>>pod_affinity*/ fn neighbours() -> impl Strategy<Value = PodAffinity> {
+fn pod_affinity() -> impl Strategy<Value = PodAffinity> {
     let preference = (any::<u8>(), term()).prop_map(|(weight, term)| {
         let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } = term;
         PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys }
@@ -69,7 +69,7 @@ fn affinity() -> BoxedStrategy<Affinity> {
     let preference = (any::<u8>(), matching()).prop_map(|(weight, labels)| NodePreference { weight, labels });
     let node = (vec(matching(), 0..2), vec(preference, 0..2));
     let node = node.prop_map(|(required, preferred)| NodeAffinity { required, preferred });
-    (node, neighbours(), neighbours()).prop_map(|(node, pod, anti)| Affinity { node, pod, anti }).boxed()
+    (node, pod_affinity(), pod_affinity()).prop_map(|(node, pod, anti)| Affinity { node, pod, anti }).boxed()
 }
 
 fn spread() -> BoxedStrategy<Spread> {

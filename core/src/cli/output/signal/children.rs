@@ -23,7 +23,7 @@ pub struct ProcessGroup {
 
 impl ProcessGroup {
     /// Registers the process group led by the child with PID `leader`.
-    /*>>from_leader*/ pub fn of(leader: u32) -> Self {
+    pub fn from_leader(leader: u32) -> Self {
         let id = leader.cast_signed();
         Self { id, slot: GROUPS.iter().find(|slot| slot.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
     }
@@ -54,7 +54,8 @@ pub fn supervise() {
             libc::prctl(libc::PR_SET_CHILD_SUBREAPER, 1 as libc::c_ulong);
             libc::atexit(on_exit);
         }
-        let children_file = CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
+        let children_file =
+            CString::new(format!("/proc/self/task/{}/children", std::process::id())).expect("it has no NUL");
         let inherited_pids = read_pids(&children_file, &mut [0; _]).collect();
         (children_file, inherited_pids)
     });

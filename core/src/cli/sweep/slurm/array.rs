@@ -48,7 +48,8 @@ pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<u
     for (variable, _) in env::vars_os().filter(|(variable, _)| variable.as_encoded_bytes().starts_with(b"SQUEUE_")) {
         squeue.env_remove(variable);
     }
-    let is_ours = |line: &&str| line.trim().split_once(' ').is_some_and(|(job_id, job_name)| job_id == id || job_name == name);
+    let is_ours =
+        |line: &&str| line.trim().split_once(' ').is_some_and(|(job_id, job_name)| job_id == id || job_name == name);
     Ok(call(&mut squeue)?.lines().filter(is_ours).count())
 }
 

@@ -36,7 +36,9 @@ impl Fingerprint {
         match kind {
             EventKind::TaskArrived { task, class, work, priority } => fold!(self: tag, task, class, work, priority),
             EventKind::TaskSubmitted { task } => fold!(self: tag, task),
-            EventKind::TaskAssigned { task, node, attempt, why: reason } => fold!(self: tag, task, node, attempt, reason),
+            EventKind::TaskAssigned { task, node, attempt, why: reason } => {
+                fold!(self: tag, task, node, attempt, reason)
+            }
             EventKind::TaskQueued { task, length } => fold!(self: tag, task, length),
             EventKind::TaskStarted { task, node, attempt, remaining, why: reason } => {
                 fold!(self: tag, task, node, attempt, remaining, reason);
@@ -92,7 +94,9 @@ impl Fingerprint {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn hash_message_kind(&mut self, message_kind: MessageKind) {
         match message_kind {
-            MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => *self = self.with(message_kind),
+            MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => {
+                *self = self.with(message_kind)
+            }
             _ => fold!(self: discriminant(&message_kind)),
         }
     }

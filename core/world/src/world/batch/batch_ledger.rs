@@ -12,8 +12,8 @@ use switchyard_policies::batch::hierarchy::Amounts;
 use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 
 /// The delay before a recall is repeated. Repeats are needed because a recall may overtake the order that assigns its task.
-/*>>RECALL_RETRY_DELAY*/ const RECALL_AGAIN: Duration = Duration::SECOND;
-/*>>MAX_RECALL_SENDS*/ const RECALLS: u8 = 3;
+const RECALL_RETRY_DELAY: Duration = Duration::SECOND;
+const MAX_RECALL_SENDS: u8 = 3;
 
 #[derive(Clone, Default)]
 pub(super) struct BatchLedger {
@@ -185,7 +185,7 @@ impl World {
     }
 
     /// Marks for recall the remaining tasks of each gang that has fallen below its minimum size.
-    /*>>stop_incomplete_gangs*/ pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(super) fn stop_incomplete_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for job in 0..self.batch().jobs.len() {
             let batch = self.batch();
             let progress = &batch.jobs[job];
@@ -195,7 +195,8 @@ impl World {
             if gang_size == 1 || job_ledger.placed_originals(stage).count() + progress.done >= gang_size {
                 continue;
             }
-            let members = job_ledger.placed_originals(stage).filter(|assignment| assignment.recall.is_none()).count() as u32;
+            let members =
+                job_ledger.placed_originals(stage).filter(|assignment| assignment.recall.is_none()).count() as u32;
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = self.emit_job_event(sink, Site::Control(control), None, stopped);
@@ -220,11 +221,13 @@ impl World {
             .iter_mut()
             .flat_map(|job| &mut job.assignments)
         {
-            let Some(recall) = assignment.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
+            let Some(recall) = assignment.recall.as_mut().filter(|recall| recall.sent < MAX_RECALL_SENDS) else {
+                continue;
+            };
             if recall.due <= now {
                 let Some(attempt) = node.recallable(assignment.task, assignment.node) else { continue };
                 recall.sent += 1;
-                recall.due = now + RECALL_AGAIN;
+                recall.due = now + RECALL_RETRY_DELAY;
                 due.push((assignment.node, assignment.task, attempt, recall.cause));
             }
             next = next.min(recall.due);

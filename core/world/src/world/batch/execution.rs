@@ -41,12 +41,15 @@ impl World {
         let is_local = stage.block_holders(batch_task.index).contains(&node);
         let block_size = specs[batch_task.stage].input.map_or(0.0, |input| {
             batch.counts.local_starts += u64::from(is_local);
-batch.counts.remote_starts += u64::from(!is_local);
+            batch.counts.remote_starts += u64::from(!is_local);
             if is_local { 0.0 } else { input.size * weight }
         });
         let output = batch_task.stage.checked_sub(1).map_or(0.0, |previous_stage| specs[previous_stage].output);
         let shuffled = output * progress.remote_share(node) * weight / stage.tasks.len() as f64;
-        let time = self.setup.transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64).min(Duration::LONGEST);
+        let time = self
+            .setup
+            .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
+            .min(Duration::LONGEST);
         if !time.is_zero() {
             self.emit_job_event(
                 sink,
@@ -72,7 +75,12 @@ batch.counts.remote_starts += u64::from(!is_local);
         let lost = item.done.saturating_sub(saved);
         self.batch_mut().record_waste(batch_task, lost);
         if !lost.is_zero() && self.batch().cancellation(item.task).is_none() {
-            self.emit_job_event(sink, Site::Worker(node), cause, JobEvent::WorkLost { task: item.task, lost, kept: saved });
+            self.emit_job_event(
+                sink,
+                Site::Worker(node),
+                cause,
+                JobEvent::WorkLost { task: item.task, lost, kept: saved },
+            );
         }
         self.resume_from_checkpoint(item)
     }
@@ -91,8 +99,8 @@ batch.counts.remote_starts += u64::from(!is_local);
     pub(in crate::world) fn resume_from_checkpoint(&mut self, item: Item) -> Item {
         if self.tasks.get(item.task).is_some_and(|task| task.running_count > 0) {
             let orphan = self.workers.iter().find_map(|worker| {
-                let running = worker.own_server.running.iter().find(|running| running.item.task == item.task)?;
-                Some(worker.own_server.current_item(running, self.now))
+                let running = worker.host_server.running.iter().find(|running| running.item.task == item.task)?;
+                Some(worker.host_server.current_item(running, self.now))
             });
             orphan.map(|orphan| self.save_checkpoint(&orphan));
         }
@@ -110,10 +118,10 @@ batch.counts.remote_starts += u64::from(!is_local);
     pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         let running: Vec<_> = worker
-            .own_server
+            .host_server
             .running
             .iter()
-            .map(|entry| (worker.own_server.current_item(entry, self.now), entry.start_event))
+            .map(|entry| (worker.host_server.current_item(entry, self.now), entry.start_event))
             .collect();
         for (item, started) in running {
             self.roll_back_task(node, item, started, sink);

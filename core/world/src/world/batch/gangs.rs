@@ -12,7 +12,9 @@ impl World {
         let (Some(batch), Some((control, dispatcher))) = (self.batch.as_deref(), self.acting_dispatcher()) else {
             return Vec::new();
         };
-        let Some(batch_ledger) = batch.ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty()) else {
+        let Some(batch_ledger) =
+            batch.ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())
+        else {
             return Vec::new();
         };
         let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.now);
@@ -22,7 +24,13 @@ impl World {
             let reservation = is_blocked.then(|| scheduler.reserve(&[request])).flatten().map(|reserved| reserved.at);
             may_reserve &= reservation.is_none();
             let held_nodes = batch_ledger.jobs[request.job].held_nodes.clone();
-            GangView { job: request.job, members: request.count, demand: amounts(&request.need), holds: held_nodes, reservation }
+            GangView {
+                job: request.job,
+                members: request.count,
+                demand: amounts(&request.need),
+                holds: held_nodes,
+                reservation,
+            }
         };
         scheduler.requests().into_iter().take(SHOWN).map(view).collect()
     }

@@ -16,8 +16,8 @@ pub(super) struct BatchCounts {
     pub copies_won: u32,
     /// The number of task starts on a node that lacks the task's input.
     pub remote_starts: u64,
-/// The number of task starts on a node that holds the task's input.
-pub local_starts: u64,
+    /// The number of task starts on a node that holds the task's input.
+    pub local_starts: u64,
     /// The start of the current wait for the guaranteed share, if any, and the longest such wait recorded so far, indexed by queue.
     starved: Vec<(Option<Time>, Duration)>,
 }
@@ -65,7 +65,7 @@ impl World {
         let turnarounds = || jobs.iter().filter(|job| job.status == BatchStatus::Done).filter_map(|job| job.turnaround);
         let ratio = |part: f64, total: f64| (total > 0.0).then(|| part / total);
         let remote_starts = counts.remote_starts as f64;
-let local_starts = counts.local_starts as f64;
+        let local_starts = counts.local_starts as f64;
         Shared::from(BatchView {
             queues: counts.starved.iter().enumerate().map(queue).collect(),
             done: turnarounds().count() as u32,
@@ -121,10 +121,12 @@ let local_starts = counts.local_starts as f64;
             .workers
             .iter()
             .filter(|worker| worker.is_reachable())
-            .map(|worker| worker.own_server.capacity.amounts::<i64>());
+            .map(|worker| worker.host_server.capacity.amounts::<i64>());
         let mut usage =
-            batch.plan.queues.usage(capacities.fold([0; 3], |sum: Amounts, capacity| std::array::from_fn(|resource| sum[resource] + capacity[resource])));
-        for running in self.workers.iter().flat_map(|worker| &worker.own_server.running) {
+            batch.plan.queues.usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
+                std::array::from_fn(|resource| sum[resource] + capacity[resource])
+            }));
+        for running in self.workers.iter().flat_map(|worker| &worker.host_server.running) {
             let Some(batch_task) = batch.batch_task(running.item.task) else { continue };
             usage.add(batch.plan.queue_of[batch_task.job], running.item.demand.amounts(), 1);
             let is_current = self

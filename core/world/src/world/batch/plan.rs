@@ -29,7 +29,7 @@ pub(super) struct StagePlan {
     pub gang_size: usize,
     pub tasks: Vec<Split>,
     /// The work from one checkpoint's end to the next one's.
-    /*>>checkpoint_period*/ period: Option<Duration>,
+    checkpoint_period: Option<Duration>,
     /// The nodes that hold the input blocks, with `replicas` consecutive entries per task.
     blocks: Vec<NodeId>,
     replicas: usize,
@@ -43,15 +43,15 @@ pub(super) struct Split {
     pub expected_work: Duration,
     /// The actual work of the original task.
     original_work: Duration,
-/// The actual work of a speculative copy.
-copy_work: Duration,
+    /// The actual work of a speculative copy.
+    copy_work: Duration,
 }
 
 impl Split {
-/// Returns the actual work of the original task or of its speculative copy.
-pub fn work(&self, is_copy: bool) -> Duration {
-if is_copy { self.copy_work } else { self.original_work }
-}
+    /// Returns the actual work of the original task or of its speculative copy.
+    pub fn work(&self, is_copy: bool) -> Duration {
+        if is_copy { self.copy_work } else { self.original_work }
+    }
 }
 
 impl BatchPlan {
@@ -87,8 +87,8 @@ impl StagePlan {
         seed: u64,
     ) -> Result<Self, String> {
         let spec = &job.stages[stage_index];
-        let [mut service_rng, mut straggler_rng, mut block_rng] =
-            ["service", "stragglers", "blocks"].map(|stream| Rng::stream(seed, &format!("{stream}/{}/{stage_index}", job.name)));
+        let [mut service_rng, mut straggler_rng, mut block_rng] = ["service", "stragglers", "blocks"]
+            .map(|stream| Rng::stream(seed, &format!("{stream}/{}/{stage_index}", job.name)));
         let sampler = Sampler::new(&spec.service)?;
         let zipf = |rank: u32| libm::pow(rank.into(), -spec.skew);
         let mean = (1..=spec.tasks).map(zipf).sum::<f64>() / f64::from(spec.tasks);
@@ -98,8 +98,18 @@ impl StagePlan {
             let base_work = sampler.sample(&mut service_rng).0 as f64 * weight;
             let work =
                 |slowdown: f64| with_checkpoints(((base_work * slowdown + 0.5) as u64).min(LONGEST), spec.checkpoint);
-            let mut draw_slowdown = || batch.stragglers.filter(|stragglers| straggler_rng.unit() < stragglers.share).map_or(1.0, |stragglers| stragglers.slowdown);
-            tasks.push(Split { weight, expected_work: work(1.0), original_work: work(draw_slowdown()), copy_work: work(draw_slowdown()) });
+            let mut draw_slowdown = || {
+                batch
+                    .stragglers
+                    .filter(|stragglers| straggler_rng.unit() < stragglers.share)
+                    .map_or(1.0, |stragglers| stragglers.slowdown)
+            };
+            tasks.push(Split {
+                weight,
+                expected_work: work(1.0),
+                original_work: work(draw_slowdown()),
+                copy_work: work(draw_slowdown()),
+            });
         }
         let replicas = spec.input.map_or(0, |input| usize::from(input.replicas).min(node_count));
         let mut blocks = Vec::new();
@@ -112,9 +122,9 @@ impl StagePlan {
         let class = setup.classes.iter().position(|class| class == job.class_of(spec));
         Ok(Self {
             class: ClassId(class.expect("the setup has the classes of jobs") as u16),
-            attributes: setup.task_attributes(job.traits_of(spec), TaskAttributes::NONE),
+            attributes: setup.task_attributes(job.attributes_of(spec), TaskAttributes::NONE),
             gang_size: spec.gang as usize,
-            period: spec.checkpoint.map(|checkpoint| checkpoint.every + checkpoint.cost),
+            checkpoint_period: spec.checkpoint.map(|checkpoint| checkpoint.every + checkpoint.cost),
             tasks,
             blocks,
             replicas,
@@ -128,7 +138,7 @@ impl StagePlan {
 
     /// Returns the part of the work `done` that the last completed checkpoint has saved.
     pub fn checkpointed_work(&self, done: Duration) -> Duration {
-        self.period.map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
+        self.checkpoint_period.map_or(Duration::ZERO, |period| Duration(done.0 / period.0 * period.0))
     }
 }
 

@@ -24,7 +24,11 @@ impl BatchScheduler<'_> {
         let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.jobs_by_queue.len()];
         let mut fitting_tasks = capacity.count(&request.need);
         while fitting_tasks < count {
-            let mut donor_queues = usage.order().into_iter().rev().filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
+            let mut donor_queues = usage
+                .order()
+                .into_iter()
+                .rev()
+                .filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
             let (queue, victims) = donor_queues.find_map(|queue| {
                 Some((queue, candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1))
             })?;
@@ -43,7 +47,10 @@ impl BatchScheduler<'_> {
                 fitting_tasks += capacity.on(assignment.node, &request.need);
             }
             if fitting_tasks < count {
-                fitting_tasks += group.iter().map(|assignment| capacity.give(assignment.node, &assignment.need, &request.need)).sum::<u64>();
+                fitting_tasks += group
+                    .iter()
+                    .map(|assignment| capacity.give(assignment.node, &assignment.need, &request.need))
+                    .sum::<u64>();
                 victims.extend(group.iter().map(|assignment| assignment.task));
             }
         }
@@ -57,8 +64,12 @@ impl BatchScheduler<'_> {
         for &job in &self.batch.plan.jobs_by_queue[queue] {
             let stage = self.stage(job);
             let progress = &self.batch.jobs[job];
-            let mut running: Vec<_> =
-                self.ledger.jobs[job].assignments.iter().filter(|assignment| assignment.recall.is_none()).copied().collect();
+            let mut running: Vec<_> = self.ledger.jobs[job]
+                .assignments
+                .iter()
+                .filter(|assignment| assignment.recall.is_none())
+                .copied()
+                .collect();
             // Skip a job that has only just started a task. Otherwise two queues could preempt each other forever without the clock advancing.
             if running.iter().any(|assignment| assignment.since == self.now) {
                 self.wake_at = self.wake_at.min(self.now + Duration::SECOND);
@@ -73,7 +84,8 @@ impl BatchScheduler<'_> {
             running.order_by_key(loss);
             let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
             let minimum = stage.gang_size.saturating_sub(progress.done);
-            let gang_members = if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
+            let gang_members =
+                if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
             groups.extend(running.iter().map(|assignment| (loss(assignment), vec![*assignment])));
             groups.extend(Some((gang_loss, gang_members)).filter(|(_, gang_members)| !gang_members.is_empty()));
         }

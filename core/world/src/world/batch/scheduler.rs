@@ -20,7 +20,7 @@ use switchyard_scenario::GangAdmission;
 use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 
 /// The number of a job's first waiting tasks that are searched for one whose input block is on a node with free capacity.
-/*>>LOCALITY_WINDOW*/ const WINDOW: usize = 4_096;
+const LOCALITY_WINDOW: usize = 4_096;
 
 /// A short-lived view of the leader's state, from which one scheduling step is decided.
 pub(super) struct BatchScheduler<'a> {
@@ -81,13 +81,17 @@ impl Dispatcher {
 impl<'a> BatchScheduler<'a> {
     pub fn new(batch: &'a Batch, ledger: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let capacities = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
-        let total = capacities.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|resource| sum[resource] + node[resource]));
+        let total = capacities
+            .fold([0; 3], |sum: Amounts, node| std::array::from_fn(|resource| sum[resource] + node[resource]));
         let free_capacity = dispatcher.free_capacity();
         let usage = batch.plan.queues.usage(total);
         let mut scheduler =
             Self { batch, ledger, dispatcher, now, free_capacity, usage, skipping: Vec::new(), wake_at: Time::NEVER };
-        for (job, ledger) in
-            ledger.jobs.iter().enumerate().filter(|(_, job_ledger)| job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0)
+        for (job, ledger) in ledger
+            .jobs
+            .iter()
+            .enumerate()
+            .filter(|(_, job_ledger)| job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0)
         {
             scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
             let need = scheduler.need(job);
@@ -103,7 +107,7 @@ impl<'a> BatchScheduler<'a> {
     }
 
     pub fn need(&self, job: usize) -> Resources {
-        self.dispatcher.need(&self.stage(job).attributes.demand)
+        self.dispatcher.resources_to_reserve(&self.stage(job).attributes.demand)
     }
 
     /// Returns the next request of `job`, or `None` if it has nothing to start.
@@ -164,8 +168,9 @@ impl<'a> BatchScheduler<'a> {
                     None => continue,
                 }
             }
-            let fitting_tasks =
-                cached_count.filter(|cached| cached.0 == request.need).map_or_else(|| self.free_capacity.count(&request.need), |cached| cached.1);
+            let fitting_tasks = cached_count
+                .filter(|cached| cached.0 == request.need)
+                .map_or_else(|| self.free_capacity.count(&request.need), |cached| cached.1);
             cached_count = Some((request.need, fitting_tasks));
             if fitting_tasks >= request.count as u64 {
                 reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
@@ -201,14 +206,18 @@ impl<'a> BatchScheduler<'a> {
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|request| {
             let assignments = self.ledger.jobs.iter().flat_map(|job| &job.assignments);
-            let ending = assignments.map(|assignment| (assignment.expected_end.max(self.now), assignment.node, assignment.need)).collect();
+            let ending = assignments
+                .map(|assignment| (assignment.expected_end.max(self.now), assignment.node, assignment.need))
+                .collect();
             Reservation::new(self.free_capacity.clone(), ending, request.need, request.count as u64)
         })
     }
 
-    /*>>expected_end_on*/ fn end_on(&self, task: TaskId, node: NodeId) -> Time {
+    fn expected_end_on(&self, task: TaskId, node: NodeId) -> Time {
         let speed = self.dispatcher.nodes[node.index()].speed;
-        self.batch.batch_task(task).map_or(Time::NEVER, |batch_task| self.batch.expected_end(batch_task, speed, self.now))
+        self.batch
+            .batch_task(task)
+            .map_or(Time::NEVER, |batch_task| self.batch.expected_end(batch_task, speed, self.now))
     }
 
     /// Returns the best of the `candidates` for a task, respecting `reservation`.
@@ -220,7 +229,9 @@ impl<'a> BatchScheduler<'a> {
         reservation: Option<&Reservation>,
     ) -> Option<NodeId> {
         let is_allowed = |node: &NodeId| {
-            reservation.is_none_or(|reserved| capacity.on(*node, need) > 0 && reserved.allows(*node, need, self.end_on(task, *node)))
+            reservation.is_none_or(|reserved| {
+                capacity.on(*node, need) > 0 && reserved.allows(*node, need, self.expected_end_on(task, *node))
+            })
         };
         capacity.widest(&mut candidates.filter(is_allowed), need)
     }
@@ -235,14 +246,15 @@ impl<'a> BatchScheduler<'a> {
         let stage = self.stage(request.job);
         let job_ledger = &self.ledger.jobs[request.job];
         let need = &request.need;
-        let local_node = |(task, index): (TaskId, usize), capacity: &FreeCapacity, reservation: Option<&Reservation>| {
-            self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), capacity, reservation)
-        };
+        let local_node =
+            |(task, index): (TaskId, usize), capacity: &FreeCapacity, reservation: Option<&Reservation>| {
+                self.node_for((task, need), &mut stage.block_holders(index).iter().copied(), capacity, reservation)
+            };
         if request.count == 1 && !stage.block_holders(0).is_empty() {
             let local_placement = |waiting: &(TaskId, usize)| {
                 Some((waiting.0, local_node(*waiting, &self.free_capacity, reservation.as_ref())?))
             };
-            if let Some(placement) = job_ledger.waiting.iter().take(WINDOW).find_map(local_placement) {
+            if let Some(placement) = job_ledger.waiting.iter().take(LOCALITY_WINDOW).find_map(local_placement) {
                 return Some(vec![placement]);
             }
             let until = job_ledger.skipping_since.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
@@ -259,7 +271,7 @@ impl<'a> BatchScheduler<'a> {
             let node = local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
             capacity.take(node, need);
             if let Some(reservation) = &mut reservation {
-                reservation.pass(node, need, self.end_on(task, node));
+                reservation.pass(node, need, self.expected_end_on(task, node));
             }
             placements.push((task, node));
         }
@@ -270,7 +282,10 @@ impl<'a> BatchScheduler<'a> {
     fn hold(&self, request: TaskRequest) -> Option<Step> {
         let job_ledger = &self.ledger.jobs[request.job];
         if job_ledger.held_nodes.len() < request.count {
-            return Some(Step::Hold(request, self.free_capacity.widest(&mut self.free_capacity.nodes(), &request.need)?));
+            return Some(Step::Hold(
+                request,
+                self.free_capacity.widest(&mut self.free_capacity.nodes(), &request.need)?,
+            ));
         }
         Some(Step::Place(
             request.job,
@@ -282,19 +297,22 @@ impl<'a> BatchScheduler<'a> {
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
         self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
-            let is_original =
-                |task| self.batch.batch_task(task).is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index));
+            let is_original = |task| {
+                self.batch.batch_task(task).is_some_and(|other| (other.stage, other.index) == (copy.stage, copy.index))
+            };
             let original_node = self.ledger.jobs[copy.job]
                 .assignments
                 .iter()
                 .find(|assignment| is_original(assignment.task))
                 .map(|assignment| assignment.node);
-            let is_eligible = |node: &NodeId| Some(*node) != original_node && self.batch.slow_nodes.get(node.index()) != Some(&true);
+            let is_eligible =
+                |node: &NodeId| Some(*node) != original_node && self.batch.slow_nodes.get(node.index()) != Some(&true);
             let holders = self.stage(copy.job).block_holders(copy.index);
             let best_node = |candidates: &mut dyn Iterator<Item = NodeId>| {
                 self.node_for((copy.task, &need), &mut candidates.filter(is_eligible), &self.free_capacity, reservation)
             };
-            let node = best_node(&mut holders.iter().copied()).or_else(|| best_node(&mut self.free_capacity.nodes()))?;
+            let node =
+                best_node(&mut holders.iter().copied()).or_else(|| best_node(&mut self.free_capacity.nodes()))?;
             let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
@@ -315,7 +333,8 @@ impl World {
     /// Returns the reason why no job can start in an idle cluster, or `None` if one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
         let (control, dispatcher) = self.acting_dispatcher()?;
-        let batch_ledger = self.batch().ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
+        let batch_ledger =
+            self.batch().ledgers.get(control.index()).filter(|batch_ledger| !batch_ledger.jobs.is_empty())?;
         let scheduler = BatchScheduler::new(self.batch(), batch_ledger, dispatcher, self.now);
         let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
         let lacks_capacity = |request: &TaskRequest| {
@@ -338,7 +357,7 @@ impl World {
         }
         self.batch_mut().batch_ledger_mut(control);
         self.withdraw_cancelled(control, sink);
-        self.stop_broken_gangs(control, sink);
+        self.stop_incomplete_gangs(control, sink);
         self.drop_stale_holds(control);
         let mut next_wake = self.send_recalls(control, sink);
         // Wait while the central queue is preempting tasks, because the freed capacity is meant for that queue.
@@ -392,7 +411,9 @@ impl World {
         let scheduler = self.batch_scheduler(control);
         let requests: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.request(job)).collect();
         for (job_ledger, request) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(requests) {
-            job_ledger.held_nodes.truncate(request.filter(|request| request.count > 1).map_or(0, |request| request.count));
+            job_ledger
+                .held_nodes
+                .truncate(request.filter(|request| request.count > 1).map_or(0, |request| request.count));
             job_ledger.held_nodes.retain(|node| request.is_some_and(|request| capacity.take(*node, &request.need)));
         }
     }
@@ -409,9 +430,9 @@ impl World {
             (placements.len() > 1).then(|| self.emit_job_event(sink, Site::Control(control), None, admitted)).flatten();
         for &(task, node) in placements {
             let batch = self.batch_mut();
-            let is_local = batch
-                .batch_task(task)
-                .is_some_and(|batch_task| batch.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node));
+            let is_local = batch.batch_task(task).is_some_and(|batch_task| {
+                batch.plan.stages[job][batch_task.stage].block_holders(batch_task.index).contains(&node)
+            });
             let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
             let job_ledger = &mut jobs[job];
             match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
@@ -427,7 +448,7 @@ impl World {
             if sink.on {
                 self.control_nodes[control.index()].dispatcher.mark_eligible(&item.demand);
             }
-            let need = self.control_nodes[control.index()].dispatcher.need(&item.demand);
+            let need = self.control_nodes[control.index()].dispatcher.resources_to_reserve(&item.demand);
             self.record_batch_assignment(control, task, node, need);
             self.propose_assignment(control, &item, node, Rule::Batch, cause, sink);
         }

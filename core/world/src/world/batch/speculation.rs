@@ -25,16 +25,16 @@ impl World {
             self.set_timer_at(self.now + config.every, Timer::Speculate);
         }
         let Some(control) = self.serving_control() else { return };
-        let progress = |worker: &Worker| worker.finished_count as f64 / f64::from(worker.own_server.capacity.cpu);
+        let progress = |worker: &Worker| worker.finished_count as f64 / f64::from(worker.host_server.capacity.cpu);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
         let slow_threshold = quantile(in_service().map(progress).collect(), config.slow);
         let slow: Vec<_> = self.workers.iter().map(|worker| progress(worker) < slow_threshold).collect();
-        let processors: f64 = in_service().map(|worker| f64::from(worker.own_server.capacity.cpu) / 1_000.0).sum();
+        let processors: f64 = in_service().map(|worker| f64::from(worker.host_server.capacity.cpu) / 1_000.0).sum();
         let batch = self.batch_mut();
         batch.slow_nodes = slow;
         let batch_ledger = batch.batch_ledger_mut(control);
-        let mut copies =
-            batch_ledger.copies.len() + batch_ledger.jobs.iter().flat_map(|job| &job.assignments).filter(|assignment| assignment.is_copy).count();
+        let mut copies = batch_ledger.copies.len()
+            + batch_ledger.jobs.iter().flat_map(|job| &job.assignments).filter(|assignment| assignment.is_copy).count();
         // The set of slow nodes has been updated, so waiting copies may now be placeable.
         let has_waiting_copies = !batch_ledger.copies.is_empty();
         self.control_nodes[control.index()].dispatcher.needs_decision |= has_waiting_copies;
@@ -70,17 +70,20 @@ impl World {
         }
         let mut originals = Vec::new();
         let mut running = Vec::new();
-        for assignment in
-            job_ledger.placed_originals(progress.stage).filter(|assignment| assignment.recall.is_none() && assignment.since < self.now)
+        for assignment in job_ledger
+            .placed_originals(progress.stage)
+            .filter(|assignment| assignment.recall.is_none() && assignment.since < self.now)
         {
-            let (Some(batch_task), Some(task)) = (batch.batch_task(assignment.task), self.tasks.get(assignment.task)) else {
+            let (Some(batch_task), Some(task)) = (batch.batch_task(assignment.task), self.tasks.get(assignment.task))
+            else {
                 continue;
             };
             // A task on a node that has crashed shows no progress.
             let worker = &self.workers[assignment.node.index()];
-            let on_worker = worker.own_server.running.iter().find(|running| running.item.task == assignment.task);
-            let done =
-                on_worker.map_or(batch_task.checkpointed_work, |running| worker.own_server.current_item(running, self.now).done);
+            let on_worker = worker.host_server.running.iter().find(|running| running.item.task == assignment.task);
+            let done = on_worker.map_or(batch_task.checkpointed_work, |running| {
+                worker.host_server.current_item(running, self.now).done
+            });
             let share = done.saturating_sub(batch_task.checkpointed_work).0 as f64
                 / task.work.saturating_sub(batch_task.checkpointed_work).0.max(1) as f64;
             let copied = progress.slots[batch_task.index].is_copied || batch.cancellation(assignment.task).is_some();

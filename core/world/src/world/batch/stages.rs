@@ -84,7 +84,7 @@ impl World {
 
     /// Updates job progress for a command that `control` was the first to apply. `cause` is the event that reported the command.
     #[inline(never)]
-    /*>>update_job_progress*/ pub(in crate::world) fn note_batch(
+    pub(in crate::world) fn update_job_progress(
         &mut self,
         control: ReplicaId,
         command: Command,
@@ -123,7 +123,8 @@ impl World {
         if progress.outputs.len() <= node.index() {
             progress.outputs.resize(node.index() + 1, 0.0);
         }
-        progress.outputs[node.index()] += batch.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
+        progress.outputs[node.index()] +=
+            batch.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
         batch.counts.copies_won += u32::from(batch_task.is_copy);
         let is_last = progress.done == progress.slots.len();
         if let Some(loser) = loser {

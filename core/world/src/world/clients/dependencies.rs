@@ -56,7 +56,7 @@ impl World {
     }
 
     /// Rejects `task` if one of its dependencies was rejected, and returns whether it did.
-    /*>>reject_if_dependency_rejected*/ pub(in crate::world) fn reject_if_doomed(
+    pub(in crate::world) fn reject_if_dependency_rejected(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -64,7 +64,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> bool {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
-        let has_rejected_dependency = graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
+        let has_rejected_dependency =
+            graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
         if has_rejected_dependency {
             self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
         }
@@ -79,7 +80,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        if self.reject_if_doomed(control, task, cause, sink) {
+        if self.reject_if_dependency_rejected(control, task, cause, sink) {
             return true;
         }
         let unfinished = self.unmet_dependencies(control, task);
@@ -146,7 +147,7 @@ impl World {
         let levels = graph.levels();
         let work: Vec<u64> = (0..graph.len()).map(|index| self.setup.listed_task(index).1.work.0).collect();
         let mut critical = vec![false; graph.len()];
-        graph.heaviest(&work).iter().for_each(|index| critical[*index as usize] = true);
+        graph.critical_path(&work).iter().for_each(|index| critical[*index as usize] = true);
         let view = |index: usize| {
             let (class, listed) = self.setup.listed_task(index);
             VertexView {

@@ -26,7 +26,7 @@ const TIMEOUT: Duration = Duration::from_millis(400);
 pub(in crate::world) const WINDOW: usize = REPLIES;
 
 /// The maximum number of redirects that a request follows before it waits for its timeout.
-/*>>MAX_REDIRECTS*/ const HOPS: u8 = 3;
+const MAX_REDIRECTS: u8 = 3;
 
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Gateway {
@@ -35,7 +35,7 @@ pub(in crate::world) struct Gateway {
     /// The term of the latest leader announcement.
     term: u32,
     /// The time of the last message from each control node.
-    /*>>last_heard*/ heard: [Time; REPLICAS_MAX],
+    last_heard: [Time; REPLICAS_MAX],
     /// The control nodes that did not answer a request and have sent nothing since.
     unresponsive: ReplicaSet,
     /// The requests that have not been acknowledged as recorded.
@@ -127,7 +127,7 @@ impl Gateway {
         Self {
             leader: ReplicaId(0),
             term: 0,
-            heard: [Time::ZERO; REPLICAS_MAX],
+            last_heard: [Time::ZERO; REPLICAS_MAX],
             unresponsive: ReplicaSet::EMPTY,
             requests: AscendingMap::default(),
             backlog: VecDeque::new(),
@@ -152,7 +152,7 @@ impl Gateway {
     }
 
     fn on_message_from(&mut self, from: ReplicaId, now: Time) {
-        self.heard[from.index()] = now;
+        self.last_heard[from.index()] = now;
         self.unresponsive = self.unresponsive.without(from);
     }
 
@@ -174,7 +174,7 @@ impl Gateway {
 
     /// Returns the control node to try after `previous` failed to answer within [`TIMEOUT`].
     fn next_target(&mut self, previous: ReplicaId, now: Time, node_count: u8) -> ReplicaId {
-        if self.heard[previous.index()] + TIMEOUT < now {
+        if self.last_heard[previous.index()] + TIMEOUT < now {
             self.unresponsive = self.unresponsive.with(previous);
         }
         let next = |step| ReplicaId((previous.0 + step) % node_count);
@@ -203,7 +203,8 @@ impl Gateway {
 
     /// Returns the pending requests of session `id`, ordered by serial number.
     fn requests_in(&self, id: SessionId) -> Vec<RequestKey> {
-        let pending = self.requests.iter().filter(|(_, request)| request.stamp.session == id && request.stamp.serial > 0);
+        let pending =
+            self.requests.iter().filter(|(_, request)| request.stamp.session == id && request.stamp.serial > 0);
         let mut pending: Vec<_> = pending.map(|(key, request)| (request.stamp.serial, key)).collect();
         sort_by_key(&mut pending, |(serial, _)| (0, *serial));
         pending.into_iter().map(|(_, key)| key).collect()
@@ -270,10 +271,8 @@ impl World {
         if requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
-            requests.insert(
-                key,
-                PendingRequest { command, stamp, target: *leader, hops: 0, timer: TimerId::NONE, cause },
-            );
+            requests
+                .insert(key, PendingRequest { command, stamp, target: *leader, hops: 0, timer: TimerId::NONE, cause });
         }
         self.resend_request(key, cause, sink);
     }
@@ -326,7 +325,8 @@ impl World {
         gateway.on_message_from(from, self.now);
         match *body {
             MessageBody::Recorded { command: Command::Write { sent, letter: None } } => {
-                let one_way_latency = self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
+                let one_way_latency =
+                    self.network.mean_latency + self.region_latency(Site::Control(from), Site::Gateway, || None);
                 let now = self.now;
                 self.probe().into_iter().for_each(|probe| probe.on_answer(sent, one_way_latency, now));
             }
@@ -370,7 +370,9 @@ impl World {
             MessageBody::Redirect { leader, about: Some(command) } => {
                 let Some(key) = key_of(&command) else { return };
                 let Some(request) = gateway.requests.get_mut(key) else { return };
-                let Some(leader) = leader.filter(|_| request.hops < HOPS && request.target == from) else { return };
+                let Some(leader) = leader.filter(|_| request.hops < MAX_REDIRECTS && request.target == from) else {
+                    return;
+                };
                 request.hops += 1;
                 gateway.search.on_redirect();
                 gateway.leader = leader;

@@ -12,7 +12,7 @@ use switchyard_policies::balance::Key;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::world) enum TaskKey {
     /// A key that no other task shares.
-    /*>>Unique*/ Own,
+    Unique,
     /// A numeric key that the task's source drew at random.
     Numbered(u32),
     /// A named key, identified by its index in `KeyNames`.
@@ -55,8 +55,8 @@ pub(in crate::world) struct KeyTable {
 /// The node that last served each key within one tier, indexed by key.
 #[derive(Clone, Debug, Default)]
 struct LastNodes {
-numbered: Vec<Option<NodeId>>,
-named: Vec<Option<NodeId>>,
+    numbered: Vec<Option<NodeId>>,
+    named: Vec<Option<NodeId>>,
 }
 
 impl KeyTable {
@@ -72,7 +72,7 @@ impl KeyTable {
     /// Converts the compact `key` of `task` to a `Key`, resolving its name.
     pub fn key(&self, task: TaskId, key: TaskKey) -> Key<'_> {
         match key {
-            TaskKey::Own => Key::Task(task),
+            TaskKey::Unique => Key::Task(task),
             TaskKey::Numbered(number) => Key::Numbered(number),
             TaskKey::Named(index) => Key::Named(&self.names.names[index as usize]),
         }
@@ -83,7 +83,7 @@ impl KeyTable {
         self.last.resize_with(self.last.len().max(tier + 1), Default::default);
         let LastNodes { numbered, named } = &mut self.last[tier];
         let (nodes, index) = match key {
-            TaskKey::Own => return false,
+            TaskKey::Unique => return false,
             TaskKey::Numbered(number) => (numbered, number as usize),
             TaskKey::Named(index) => (named, index as usize),
         };
@@ -98,7 +98,7 @@ impl World {
     /// Counts a moved key if task `id` is assigned to a different node than the previous task with its key. A class with its own service or nodes is tracked as a separate tier.
     pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
         let Some(task) = self.tasks.get(id) else { return };
-        let tier = if self.is_request(id) || !self.own_workers(id).is_empty() { task.class.index() + 1 } else { 0 };
+        let tier = if self.is_request(id) || !self.source_workers(id).is_empty() { task.class.index() + 1 } else { 0 };
         self.counts.keys_moved += u64::from(self.keys.record_placement(tier, task.attributes.key, node));
     }
 }

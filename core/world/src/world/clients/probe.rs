@@ -14,7 +14,7 @@ use switchyard_scenario::Compare;
 use switchyard_trace::trace::{AnySink, Site};
 
 /// The number of most recently acknowledged writes that are checked against the log of a new leader.
-/*>>AUDITED_WRITES*/ const AUDITED: usize = 1_024;
+const AUDITED_WRITES: usize = 1_024;
 
 /// The work that the control plane has done.
 #[derive(Clone, Copy, Debug, Default)]
@@ -28,12 +28,12 @@ pub(in crate::world) struct Costs {
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Probe {
-    /*>>interval*/ every: Duration,
+    interval: Duration,
     timeout: Duration,
     pub costs: Costs,
     answered: u64,
     /// The send time of the write that follows the last answered one.
-    /*>>next_expected_send*/ awaited: Time,
+    next_expected_send: Time,
     /// The mean commit latency of writes that were answered in time, excluding the client's own network delay.
     timely: Mean,
     /// The mean commit latency of writes that ended an outage, measured like `timely`.
@@ -52,7 +52,7 @@ pub(in crate::world) struct Probe {
 #[derive(Clone, Copy, Debug, Default)]
 struct Outages {
     last_start: Time,
-last_end: Time,
+    last_end: Time,
     longest: Duration,
     total: Duration,
 }
@@ -68,7 +68,7 @@ impl Outages {
 
 impl Probe {
     pub fn new(compare: &Compare, warm_up_end: Time) -> Self {
-        Self { every: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
+        Self { interval: compare.probe, timeout: compare.timeout, warm_up_end, ..Self::default() }
     }
 
     /// Records the answer to the write sent at `sent`. `one_way_latency` is the network delay between the client and the answering node.
@@ -81,15 +81,15 @@ impl Probe {
         }
         if self.answered == 1 {
             self.costs = Costs::default();
-        } else if sent < self.awaited {
+        } else if sent < self.next_expected_send {
             return;
-        } else if sent > self.awaited || now.since(sent) > self.timeout {
-            self.outages = self.outages.with(self.awaited, now);
+        } else if sent > self.next_expected_send || now.since(sent) > self.timeout {
+            self.outages = self.outages.with(self.next_expected_send, now);
             self.late.record(commit_latency);
         } else {
             self.timely.record(commit_latency);
         }
-        self.awaited = sent + self.every;
+        self.next_expected_send = sent + self.interval;
         if let Some((_, failover)) = self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault) {
             failover.answered.get_or_insert(now);
         }
@@ -109,11 +109,11 @@ impl Probe {
     }
 
     #[inline(never)]
-    /*>>metrics*/ pub fn figures(&self, now: Time, until: Time, has_violation: bool) -> ProbeFigures {
+    pub fn metrics(&self, now: Time, until: Time, has_violation: bool) -> ProbeFigures {
         // The first election is not an outage, unless the run ends before it does.
-        let has_begun = self.answered > 0 || now >= until && !self.every.is_zero();
-        let unavailable = has_begun && now > self.awaited + self.timeout;
-        let outages = if unavailable { self.outages.with(self.awaited, now) } else { self.outages };
+        let has_begun = self.answered > 0 || now >= until && !self.interval.is_zero();
+        let unavailable = has_begun && now > self.next_expected_send + self.timeout;
+        let outages = if unavailable { self.outages.with(self.next_expected_send, now) } else { self.outages };
         let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
         let commit_latency = if self.timely.is_empty() { self.late } else { self.timely };
@@ -141,7 +141,7 @@ impl World {
     }
 
     pub(in crate::world) fn schedule_probe(&mut self) {
-        if let Some(interval) = self.probe().map(|probe| probe.every).filter(|interval| !interval.is_zero()) {
+        if let Some(interval) = self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero()) {
             self.event_queue.push(self.now + interval, Rank::Timer, Timer::Probe);
         }
     }
@@ -155,8 +155,10 @@ impl World {
     /// Sends a write to the leader that the gateway knows.
     pub(in crate::world) fn send_probe_write(&mut self, label: Option<char>, sink: &mut AnySink<'_>) {
         let Some(leader) = self.replicated_plane.as_ref().map(|plane| plane.gateway.leader) else { return };
-        let body =
-            MessageBody::CommandRequest { command: Command::Write { sent: self.now, letter: label }, stamp: Stamp::default() };
+        let body = MessageBody::CommandRequest {
+            command: Command::Write { sent: self.now, letter: label },
+            stamp: Stamp::default(),
+        };
         self.send(Site::Gateway, Site::Control(leader), body, None, sink);
     }
 
@@ -176,7 +178,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn note_write_answered(&mut self, position: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
-        if probe.acknowledged.len() == AUDITED {
+        if probe.acknowledged.len() == AUDITED_WRITES {
             probe.acknowledged.pop_front();
         }
         probe.acknowledged.push_back(position);
@@ -216,7 +218,7 @@ mod tests {
         }
         assert_eq!(probe.outages.longest.0, 480_000);
         assert_eq!(probe.outages.total.0, 480_000);
-        let metrics = probe.figures(at(2_220), Time::NEVER, false);
+        let metrics = probe.metrics(at(2_220), Time::NEVER, false);
         assert!(metrics.unavailable);
         assert!(metrics.longest_outage == 1.0);
     }

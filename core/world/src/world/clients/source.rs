@@ -74,7 +74,7 @@ impl Task {
             work,
             remaining: work.saturating_sub(done),
             done,
-            left: RemainingWork::of_class(left, self.class),
+            left: RemainingWork::with_class(left, self.class),
             priority: self.attributes.priority,
             deadline: self.attributes.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
             weight: self.attributes.weight,
@@ -92,26 +92,26 @@ impl Task {
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Tasks {
     /// The retained tasks. Invariant: `retained[i]` has the ID `forgotten + i`.
-    /*>>retained*/ known: VecDeque<Task>,
+    retained: VecDeque<Task>,
     forgotten: u32,
     /// The number of tasks at the front of `retained` that are known to have ended. Each is checked soon after it ends, because it has left the CPU cache by the time that it is dropped.
-    /*>>ended_prefix_len*/ settled: usize,
+    ended_prefix_len: usize,
 }
 
 impl Tasks {
     #[inline]
     pub fn get(&self, task: TaskId) -> Option<&Task> {
-        self.known.get(task.0.wrapping_sub(self.forgotten) as usize)
+        self.retained.get(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
     #[inline]
     pub fn get_mut(&mut self, task: TaskId) -> Option<&mut Task> {
-        self.known.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
+        self.retained.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
     /// Clears the per-task state of the queue discipline, which is meaningless after a change of discipline.
     pub fn forget_marks(&mut self) {
-        for task in &mut self.known {
+        for task in &mut self.retained {
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
         }
@@ -119,36 +119,36 @@ impl Tasks {
 
     /// Returns the ID that the next task will have.
     pub fn next_id(&self) -> TaskId {
-        TaskId(self.forgotten + self.known.len() as u32)
+        TaskId(self.forgotten + self.retained.len() as u32)
     }
 
     /// Returns the number of retained tasks.
     pub fn len(&self) -> usize {
-        self.known.len()
+        self.retained.len()
     }
 
     /// Returns the tasks that have not ended.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
-        (self.forgotten..).map(TaskId).zip(&self.known).filter(|(_, task)| task.ended_at.is_none())
+        (self.forgotten..).map(TaskId).zip(&self.retained).filter(|(_, task)| task.ended_at.is_none())
     }
 
     /// Returns the first retained task ID that satisfies `predicate`.
     pub fn find_id(&self, predicate: impl Fn(TaskId) -> bool) -> Option<TaskId> {
-        (self.forgotten..).map(TaskId).take(self.known.len()).find(|task| predicate(*task))
+        (self.forgotten..).map(TaskId).take(self.retained.len()).find(|task| predicate(*task))
     }
 
     #[inline]
     fn add(&mut self, task: Task) -> TaskId {
-        while self.known.get(self.settled).is_some_and(|task| task.ended_at.is_some()) {
-            self.settled += 1;
+        while self.retained.get(self.ended_prefix_len).is_some_and(|task| task.ended_at.is_some()) {
+            self.ended_prefix_len += 1;
         }
-        while self.known.len() > RETAINED && self.settled > 0 {
-            self.known.pop_front();
+        while self.retained.len() > RETAINED && self.ended_prefix_len > 0 {
+            self.retained.pop_front();
             self.forgotten += 1;
-            self.settled -= 1;
+            self.ended_prefix_len -= 1;
         }
-        self.known.push_back(task);
-        TaskId(self.forgotten + (self.known.len() - 1) as u32)
+        self.retained.push_back(task);
+        TaskId(self.forgotten + (self.retained.len() - 1) as u32)
     }
 }
 
@@ -156,9 +156,9 @@ impl Tasks {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct SourceState {
     arrivals: Option<ArrivalSampler>,
-    /*>>arrival_rng*/ gaps: Rng,
-    /*>>service_rng*/ services: Rng,
-    /*>>key_rng*/ keys: Rng,
+    arrival_rng: Rng,
+    service_rng: Rng,
+    key_rng: Rng,
     sent: u64,
     /// The index of the next task among those that the scenario lists explicitly.
     cursor: u32,
@@ -167,12 +167,14 @@ pub(in crate::world) struct SourceState {
 impl SourceState {
     pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
-            let stream = |stream_name| Rng::stream(seed, &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]));
+            let stream = |stream_name| {
+                Rng::stream(seed, &format!("{stream_name}/{index}/{}", setup.classes[source.class.index()]))
+            };
             Self {
                 arrivals: source.generator.as_ref().map(|generator| generator.arrivals.clone()),
-                gaps: stream("arrivals"),
-                services: stream("service"),
-                keys: stream("keys"),
+                arrival_rng: stream("arrivals"),
+                service_rng: stream("service"),
+                key_rng: stream("keys"),
                 sent: 0,
                 cursor: 0,
             }
@@ -182,7 +184,7 @@ impl SourceState {
     }
 
     pub fn streams(&mut self) -> [&mut Rng; 3] {
-        [&mut self.gaps, &mut self.services, &mut self.keys]
+        [&mut self.arrival_rng, &mut self.service_rng, &mut self.key_rng]
     }
 }
 
@@ -193,7 +195,7 @@ impl World {
             let at = match (&setup.generator, setup.listed_tasks.first()) {
                 (Some(generator), _) => {
                     let state = &mut self.sources[source as usize];
-                    state.arrivals.as_mut().map(|arrivals| arrivals.next(generator.start, &mut state.gaps))
+                    state.arrivals.as_mut().map(|arrivals| arrivals.next(generator.start, &mut state.arrival_rng))
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
@@ -215,13 +217,17 @@ impl World {
         let state = &mut self.sources[index];
         let class = setup.class;
         if let (Some(generator), Some(service)) = (&setup.generator, &setup.service) {
-            let work = service.sample(&mut state.services);
+            let work = service.sample(&mut state.service_rng);
             state.sent += 1;
             let has_more = state.sent < generator.limit;
-            let next = state.arrivals.as_mut().filter(|_| has_more).map(|arrivals| arrivals.next(self.now, &mut state.gaps));
+            let next = state
+                .arrivals
+                .as_mut()
+                .filter(|_| has_more)
+                .map(|arrivals| arrivals.next(self.now, &mut state.arrival_rng));
             let mut attributes = setup.attributes;
             if let Some(keys) = &generator.keys {
-                attributes.key = TaskKey::Numbered(keys.sample(&mut state.keys));
+                attributes.key = TaskKey::Numbered(keys.sample(&mut state.key_rng));
             }
             self.schedule_arrival(source, next);
             self.arrive(source, (class, work, attributes), None, sink);

@@ -29,7 +29,7 @@ impl World {
             ContainerCommand::Create { container, service, replica, version } => {
                 EventKind::ContainerCreated { container, service, replica, version }
             }
-            ContainerCommand::Place { container, node } => match context.why {
+            ContainerCommand::Place { container, node } => match context.decision_reason {
                 Some(reason) => EventKind::ContainerPlaced { container, node, attempt, why: reason },
                 None => return cause,
             },
@@ -153,7 +153,7 @@ impl World {
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
             ContainerCommand::MoveShard { .. } => {
-                self.control_nodes[control.index()].dispatcher.note_possible_capacity()
+                self.control_nodes[control.index()].dispatcher.mark_capacity_may_have_grown()
             }
             ContainerCommand::Cordon { node, .. } => {
                 let node_control = &mut self.control_nodes[control.index()];
@@ -161,7 +161,7 @@ impl World {
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
                     state.up = accepts;
                 }
-                node_control.dispatcher.note_possible_capacity();
+                node_control.dispatcher.mark_capacity_may_have_grown();
             }
             _ => {}
         }
@@ -213,12 +213,12 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let containers = self.control_nodes[control.index()].ledger.containers();
-        let freshness = containers.standing(container, node, attempt, state.serial);
+        let freshness = containers.classify_report(container, node, attempt, state.serial);
         let ContainerReport { status, restarts, serial } = state;
         let command =
             Command::Container(ContainerCommand::Report { container, node, attempt, status, restarts, serial });
         if freshness == ReportOrder::News {
-            return self.propose(control, command, ProposalContext::of(cause), sink);
+            return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if freshness == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
             let term = self.serving_term(control);
@@ -246,7 +246,8 @@ impl World {
             Displaced::NodeRestarted => record.stop.is_none() && containers.services()[record.service.index()].stays,
             Displaced::NodeRemoved => false,
         };
-        let on_node: Vec<_> = on_node.map(|(container, record)| (container, record.attempt, stays_bound(record))).collect();
+        let on_node: Vec<_> =
+            on_node.map(|(container, record)| (container, record.attempt, stays_bound(record))).collect();
         for (container, attempt, stays_bound) in on_node {
             if stays_bound {
                 if reason == Displaced::NodeRestarted {
@@ -259,7 +260,7 @@ impl World {
                 lost.push((container, attempt));
             }
             let command = Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
-            self.propose(control, command, ProposalContext::of(cause), sink);
+            self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if reason == Displaced::NodeLost {
             self.schedule_evictions(control, node, Time::ZERO);

@@ -23,8 +23,10 @@ impl World {
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
         let on_node = self.control_nodes[control.index()].ledger.containers().iter();
         let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
-        let due =
-            on_node.filter_map(|(_, record)| self.eviction_time(record.service, since)).filter(|due| *due >= from).min();
+        let due = on_node
+            .filter_map(|(_, record)| self.eviction_time(record.service, since))
+            .filter(|due| *due >= from)
+            .min();
         if let Some(due) = due {
             self.event_queue.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
         }

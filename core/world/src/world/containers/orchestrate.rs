@@ -24,7 +24,7 @@ use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
 use switchyard_trace::trace::{AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict};
 
 /// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves, versions and nodes of any scenario need.
-/*>>MAX_ROUNDS*/ const ROUNDS: u32 = 100_000;
+const MAX_ROUNDS: u32 = 100_000;
 
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct Orchestrator {
@@ -35,7 +35,7 @@ pub(in crate::world) struct Orchestrator {
     /// The event that triggered the next decisions.
     cause: Option<Seq>,
     /// The node and the reserved resources of each placed container.
-    /*>>reservations*/ held: BTreeMap<ContainerId, (NodeId, Resources)>,
+    reservations: BTreeMap<ContainerId, (NodeId, Resources)>,
     /// Containers that no node can be chosen for, with how many nodes were ruled out for each reason.
     pub unplaced: BTreeMap<ContainerId, Vec<(Verdict, u32)>>,
     /// Containers that keep nodes from being drained.
@@ -64,7 +64,7 @@ impl World {
     /// Runs reconciliation rounds until nothing is left to decide or proposals await their commit.
     #[inline(never)]
     pub(in crate::world) fn orchestrate(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        for _ in 0..ROUNDS {
+        for _ in 0..MAX_ROUNDS {
             let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
             if !orchestrator.is_due || orchestrator.in_flight > 0 {
                 return;
@@ -84,13 +84,13 @@ impl World {
             }
             let round = plan.round;
             for Step { change, attempt } in steps {
-                let mut context = ProposalContext::of(cause);
+                let mut context = ProposalContext::caused_by(cause);
                 if let ContainerCommand::Place { container, node } = change {
                     self.reserve_capacity(control, container, node);
                     if sink.on
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
-                        context.why =
+                        context.decision_reason =
                             Some(DecisionReason { rule: Rule::Kube, among: round.nodes().len() as u32 });
                         self.candidates = round.compared_nodes(attempt);
                         self.decision = Some(PlacementDecision::Container { round: Arc::clone(round), attempt });
@@ -111,10 +111,10 @@ impl World {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
         // If a corrupted entry made the ledger miss the end of a container, the ledger may have more containers on a node than fit.
-        if !state.free.fits(&demand) && !dispatcher.orchestrator.held.contains_key(&container) {
+        if !state.free.fits(&demand) && !dispatcher.orchestrator.reservations.contains_key(&container) {
             return;
         }
-        if dispatcher.orchestrator.held.insert(container, (node, demand)).is_none() {
+        if dispatcher.orchestrator.reservations.insert(container, (node, demand)).is_none() {
             state.free.take(&demand);
         }
     }
@@ -124,14 +124,14 @@ impl World {
         let record = self.control_nodes[control.index()].ledger.containers().get(container);
         let recorded_node = record.and_then(|record| record.holds());
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        let reservation = dispatcher.orchestrator.held.get(&container).copied();
+        let reservation = dispatcher.orchestrator.reservations.get(&container).copied();
         if reservation.map(|(node, _)| node) == recorded_node {
             return;
         }
         if let Some((node, demand)) = reservation {
-            dispatcher.orchestrator.held.remove(&container);
+            dispatcher.orchestrator.reservations.remove(&container);
             dispatcher.nodes[node.index()].free.give(&demand);
-            dispatcher.note_possible_capacity();
+            dispatcher.mark_capacity_may_have_grown();
         }
         if let Some(node) = recorded_node {
             self.reserve_capacity(control, container, node);

@@ -340,13 +340,13 @@ impl World {
 
     /// Returns whether one more container of a service fits on `node` with those that it already hosts.
     fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup) -> bool {
-        let Worker { attributes, agent, own_server, .. } = &self.workers[node.index()];
+        let Worker { attributes, agent, host_server, .. } = &self.workers[node.index()];
         let used = |name: &String| -> u64 {
             let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
             services.filter_map(|spec| spec.extended().get(name)).sum()
         };
         let capacity = |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
-        own_server.free.fits(&service_setup.demand)
+        host_server.free.fits(&service_setup.demand)
             && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
             && service_setup.spec.extended().iter().all(|(name, amount)| used(name) + amount <= capacity(name))
     }

@@ -56,7 +56,7 @@ impl World {
                 }
                 Payload::Command { ref command, stamp } => {
                     let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
-                    let outcome = if is_report && node.ledger.knows(command) {
+                    let outcome = if is_report && node.ledger.is_recorded(command) {
                         Outcome::Ignored
                     } else {
                         node.ledger.record(stamp, index, command)
@@ -89,7 +89,7 @@ impl World {
 
     /// Marks the entry as applied and returns the reason for its proposal, or returns `None` if a node has applied it before.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>record_first_apply*/ fn observe(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
+    fn record_first_apply(&mut self, index: Index, term: Term) -> Option<ProposalReason> {
         let plane = self.replicated_plane.as_mut().filter(|plane| index > plane.last_applied)?;
         plane.last_applied = index;
         // Other proposals for this index have lost. Those of later terms are removed with the next entry.
@@ -116,25 +116,25 @@ impl World {
     ) {
         let serving = self.control_nodes[control.index()].serving;
         let mut context = ProposalContext::default();
-        if let Some(reason) = self.observe(index, term) {
+        if let Some(reason) = self.record_first_apply(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.replicated_plane {
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
                 // If a disk lost acknowledged writes, a task may be recorded a second time. Report it only once.
-                if matches!(command, Command::Submit { .. }) && plane.ledger.knows(command) {
+                if matches!(command, Command::Submit { .. }) && plane.ledger.is_recorded(command) {
                     outcome = Outcome::Ignored;
                 }
-                if !plane.ledger.repeats(command) {
+                if !plane.ledger.is_duplicate_report(command) {
                     plane.ledger.record(stamp, index, command);
                 }
             }
             cause = reason.context.cause.or(cause);
             context = ProposalContext { cause, stamp, ..reason.context };
             if sink.on {
-                context.why =
-                    context.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
+                context.decision_reason =
+                    context.decision_reason.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
                 self.restore_candidates(reason.candidates);
                 self.decision = reason.decision;
             }
@@ -158,7 +158,7 @@ impl World {
 
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
     #[inline(never)]
-    /*>>queue_proposal*/ pub(in crate::world) fn add_draft(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
+    pub(in crate::world) fn queue_proposal(&mut self, control: ReplicaId, command: Command, context: ProposalContext) {
         let reason = ProposalReason { context, candidates: self.take_candidates(), decision: self.decision.take() };
         let node = &mut self.control_nodes[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };

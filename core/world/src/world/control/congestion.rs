@@ -9,13 +9,13 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Protocol as _, Settings as _};
 
 /// The number of proposed but unapplied entries at which a leader counts as congested.
-/*>>CONGESTION_ENTRIES*/ const UNCOMMITTED: u64 = 1_024;
+const CONGESTION_ENTRIES: u64 = 1_024;
 
 /// The number of waiting writes at which a disk counts as overloaded, if they also take a third of the shortest election timeout.
-/*>>OVERLOAD_WRITES*/ const WRITES: u64 = 16;
+const OVERLOAD_WRITES: u64 = 16;
 
 /// The backlog beyond which a disk that a fault has slowed down uses group commit.
-/*>>SLOW_DISK_BACKLOG*/ const SLOWED: Duration = Duration(10_000_000);
+const SLOW_DISK_BACKLOG: Duration = Duration(10_000_000);
 
 impl World {
     /// Returns the time at which a write issued now becomes durable. It queues behind `held_batches` batches of effects, the last of which is due at `last_due`. A disk that has fallen behind syncs the write together with that batch.
@@ -23,16 +23,20 @@ impl World {
         let backlog = last_due.since(self.now);
         let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
             let time_for_writes = |count: u64| plane.sync_time.0.saturating_mul(count);
-            backlog.0 > time_for_writes(WRITES - 1).max(plane.params.patience()[0].0 / 3) && backlog.0 <= time_for_writes(held_batches as u64)
+            backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(plane.params.patience()[0].0 / 3)
+                && backlog.0 <= time_for_writes(held_batches as u64)
         });
-        let is_slowed = backlog > SLOWED && backlog.0 > sync.0.saturating_mul(WRITES - 1);
+        let is_slowed = backlog > SLOW_DISK_BACKLOG && backlog.0 > sync.0.saturating_mul(OVERLOAD_WRITES - 1);
         if is_overloaded || is_slowed { last_due } else { last_due.max(self.now) + sync }
     }
 
     /// Returns whether a leader has too many proposed entries that it has not applied yet.
     pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return false };
-        replica.process.as_ref().is_some_and(|process| process.last_proposed().since(replica.applied) >= UNCOMMITTED)
+        replica
+            .process
+            .as_ref()
+            .is_some_and(|process| process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES)
     }
 
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is congested and has already proposed it in this term.
@@ -44,8 +48,10 @@ impl World {
             _ => return false,
         };
         let proposal = Some((self.serving_term(control), attempt));
-        let is_duplicate =
-            self.tasks.get_mut(task).is_some_and(|task| std::mem::replace(&mut task.last_proposal, proposal) == proposal);
+        let is_duplicate = self
+            .tasks
+            .get_mut(task)
+            .is_some_and(|task| std::mem::replace(&mut task.last_proposal, proposal) == proposal);
         is_duplicate && self.is_congested(control)
     }
 }

@@ -41,7 +41,8 @@ impl Disk {
     /// Returns the entry that is `from_end` positions before the last, but no earlier than the first after the snapshot. Returns `None` if it cannot be corrupted.
     pub fn corruptible_entry(&self, from_end: u32) -> Option<EntryId> {
         let storage = self.raft()?;
-        let index = Index(storage.log.last_index().0.saturating_sub(from_end.into())).max(snapshot_index(storage).next());
+        let index =
+            Index(storage.log.last_index().0.saturating_sub(from_end.into())).max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
         (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id)).then_some(id)
     }

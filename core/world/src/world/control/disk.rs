@@ -35,7 +35,7 @@ struct UnsyncedWrites {
     /// The storage state that survives a crash.
     durable: Storage,
     /// The writes that were acknowledged but are not durable, oldest first. Invariant: there are at most `max`, and applying them to `durable` gives `Disk::storage`.
-    /*>>cached*/ claimed: VecDeque<Write>,
+    cached: VecDeque<Write>,
 }
 
 impl Disk {
@@ -81,7 +81,7 @@ impl Disk {
         match &mut self.unsynced {
             None if max > 0 => {
                 let durable = self.storage.clone();
-                self.unsynced = Some(Box::new(UnsyncedWrites { max, durable, claimed: VecDeque::new() }));
+                self.unsynced = Some(Box::new(UnsyncedWrites { max, durable, cached: VecDeque::new() }));
             }
             None => {}
             Some(_) if max == 0 => self.unsynced = None,
@@ -104,14 +104,14 @@ impl Disk {
 
     /// Returns the current number of acknowledged but unsynced writes.
     pub fn unsynced_count(&self) -> u32 {
-        self.unsynced.as_ref().map_or(0, |unsynced| unsynced.claimed.len() as u32)
+        self.unsynced.as_ref().map_or(0, |unsynced| unsynced.cached.len() as u32)
     }
 
     /// Discards the unsynced writes, as a crash does, and returns their number.
     pub fn crash(&mut self) -> u32 {
         let lost = self.unsynced_count();
         if let Some(unsynced) = self.unsynced.as_mut().filter(|_| lost > 0) {
-            unsynced.claimed.clear();
+            unsynced.cached.clear();
             self.storage = unsynced.durable.clone();
             self.forget_replaced();
         }
@@ -123,14 +123,14 @@ impl Disk {
 impl UnsyncedWrites {
     #[cold]
     fn buffer_write(&mut self, write: &Write) {
-        self.claimed.push_back(write.clone());
+        self.cached.push_back(write.clone());
         self.sync_excess();
     }
 
     /// Makes the oldest writes durable until at most `max` are unsynced.
     fn sync_excess(&mut self) {
-        while self.claimed.len() > self.max {
-            let Some(write) = self.claimed.pop_front() else { return };
+        while self.cached.len() > self.max {
+            let Some(write) = self.cached.pop_front() else { return };
             Process::write(&mut self.durable, write);
         }
     }

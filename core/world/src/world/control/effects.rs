@@ -67,7 +67,7 @@ impl World {
     pub(super) fn step_on_message(
         &mut self,
         from: ReplicaId,
-control: ReplicaId,
+        control: ReplicaId,
         message: Message,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
@@ -305,8 +305,10 @@ control: ReplicaId,
         let delay = Self::scale_by_clock(Duration(min.0 + jitter), replica.clock_rate);
         let due = self.now + delay;
         let timers = &mut replica.timers;
-        let slot =
-            timers.iter().position(|armed| armed.as_ref().is_none_or(|armed| armed.timer == timer)).unwrap_or_else(|| {
+        let slot = timers
+            .iter()
+            .position(|armed| armed.as_ref().is_none_or(|armed| armed.timer == timer))
+            .unwrap_or_else(|| {
                 timers.push(None);
                 timers.len() - 1
             });
@@ -339,5 +341,8 @@ fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
 
 /// Removes `timer` from `timers`, and returns its ID in the event queue.
 fn take_timer(timers: &mut [Option<ArmedTimer>], timer: AnyTimer) -> TimerId {
-    timers.iter_mut().find_map(|armed| armed.take_if(|armed| armed.timer == timer)).map_or(TimerId::NONE, |armed| armed.id)
+    timers
+        .iter_mut()
+        .find_map(|armed| armed.take_if(|armed| armed.timer == timer))
+        .map_or(TimerId::NONE, |armed| armed.id)
 }

@@ -133,7 +133,9 @@ impl World {
 
     /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of its entries.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {
-        let Some((latest_term, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else { return };
+        let Some((latest_term, plane)) = logs.values().flatten().max().zip(self.replicated_plane.as_ref()) else {
+            return;
+        };
         for replica in self.control_nodes.iter_mut().filter_map(|node| node.replica.as_mut()) {
             let terms = logs.get(&*replica.name).into_iter().flatten();
             let entries = terms.map(|term| Entry { term: Term(*term), payload: Payload::Noop });
@@ -149,7 +151,7 @@ impl World {
         let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
         let rng = Rng::stream(plane.seed, &format!("control/{name}"));
         let sync = plane.sync_time;
-        self.control_nodes.push(ControlNode::replicated(name, region, self.no_dispatcher(), sync, rng));
+        self.control_nodes.push(ControlNode::replicated(name, region, self.placeholder_dispatcher(), sync, rng));
     }
 
     /// Starts or restarts the replica of a node from what is on its disk.

@@ -86,7 +86,7 @@ impl World {
     pub(in crate::world) fn receive(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         if replica.reads_at_once() {
-            return self.read(control, input, sink);
+            return self.handle_deferred_input(control, input, sink);
         }
         replica.inbox.push_back(input);
         self.process_inbox(control);
@@ -129,7 +129,7 @@ impl World {
         }
     }
 
-    /*>>handle_deferred_input*/ fn read(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
+    fn handle_deferred_input(&mut self, control: ReplicaId, input: DeferredInput, sink: &mut AnySink<'_>) {
         match input {
             DeferredInput::Envelope(Envelope { from, ref body, cause, .. }) => {
                 self.on_control_input(control, from, body, cause, sink)
@@ -152,7 +152,7 @@ impl World {
         while let Some(replica) = &mut self.control_nodes[control.index()].replica {
             let ready = replica.is_ready() && replica.delay.is_zero();
             let Some(input) = replica.inbox.pop_front_if(|_| ready) else { break };
-            self.read(control, input, sink);
+            self.handle_deferred_input(control, input, sink);
         }
         self.process_inbox(control);
     }
@@ -177,7 +177,7 @@ impl World {
         }
         replica.skip_stale_timers();
         if let Some(input) = replica.inbox.pop_front() {
-            self.read(control, input, sink);
+            self.handle_deferred_input(control, input, sink);
         }
         self.process_inbox(control);
     }
@@ -234,8 +234,10 @@ impl World {
     }
 
     fn fire_overdue(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let overdue = |replica: &Replica| replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue));
-        while let Some(replica) = self.control_nodes[control.index()].replica.as_deref_mut().filter(|replica| replica.is_ready())
+        let overdue =
+            |replica: &Replica| replica.timers.iter().position(|armed| armed.is_some_and(|armed| armed.overdue));
+        while let Some(replica) =
+            self.control_nodes[control.index()].replica.as_deref_mut().filter(|replica| replica.is_ready())
             && let Some(slot) = overdue(replica)
         {
             if let Some(armed) = &mut replica.timers[slot] {

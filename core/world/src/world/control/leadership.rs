@@ -54,7 +54,7 @@ impl World {
     }
 
     /// Creates a placeholder dispatcher for a node that is not the serving leader.
-    /*>>placeholder_dispatcher*/ pub(in crate::world) fn no_dispatcher(&self) -> Dispatcher {
+    pub(in crate::world) fn placeholder_dispatcher(&self) -> Dispatcher {
         Dispatcher::new(&self.setup.policies, None, BalancerRngs::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
     }
 
@@ -90,7 +90,7 @@ impl World {
         self.update_availability();
         self.unwatch_all(control);
         self.event_queue.cancel(self.control_nodes[control.index()].dispatcher.boost_timer);
-        let idle = self.no_dispatcher();
+        let idle = self.placeholder_dispatcher();
         let has_leases = self.holds_leases();
         let node = &mut self.control_nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
@@ -187,7 +187,8 @@ impl World {
     fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let assigned = ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
-        let assigned: Vec<_> = assigned.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
+        let assigned: Vec<_> =
+            assigned.filter_map(|(task, record)| Some((task, record.attempt, record.node?))).collect();
         for (task, attempt, node) in assigned {
             let record = self.control_nodes[control.index()].ledger.node(node);
             if record.serves() {
@@ -195,7 +196,7 @@ impl World {
                 continue;
             }
             let reason = if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
-            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
+            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::caused_by(cause), sink);
         }
         let containers = self.control_nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers.filter_map(|(container, record)| Some((container, record.holds()?))).collect();
@@ -281,7 +282,13 @@ impl World {
                     MessageBody::CommandRequest { command, .. } => Some(command),
                     _ => None,
                 };
-                self.send(Site::Control(control), from, MessageBody::Redirect { leader, about: redirected_command }, cause, sink);
+                self.send(
+                    Site::Control(control),
+                    from,
+                    MessageBody::Redirect { leader, about: redirected_command },
+                    cause,
+                    sink,
+                );
             }
             return;
         }
@@ -296,10 +303,10 @@ impl World {
             }
             (Site::Worker(node), MessageBody::Hello { boot }) => {
                 self.on_heard_from(control, node, None, cause, sink);
-                self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::of(cause), sink);
+                self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::caused_by(cause), sink);
             }
             (Site::Worker(node), MessageBody::Report { task, attempt, corrupted }) => {
-                let context = ProposalContext { corrupted, ..ProposalContext::of(cause) };
+                let context = ProposalContext { corrupted, ..ProposalContext::caused_by(cause) };
                 self.record_or_ack(control, Command::Finish { task, node, attempt }, context, sink);
             }
             (Site::Worker(node), MessageBody::ContainerState { container, attempt, state }) => {
@@ -310,7 +317,7 @@ impl World {
                 self.record_or_ack(
                     control,
                     command,
-                    ProposalContext { return_reason, ..ProposalContext::of(cause) },
+                    ProposalContext { return_reason, ..ProposalContext::caused_by(cause) },
                     sink,
                 );
             }
@@ -329,12 +336,17 @@ impl World {
     ) {
         let ledger = &self.control_nodes[control.index()].ledger;
         match ledger.admit(stamp) {
-            Admission::Fresh if stamp.serial == 0 && ledger.knows(&command) => {
+            Admission::Fresh if stamp.serial == 0 && ledger.is_recorded(&command) => {
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Fresh => {
                 if !self.is_repetition(control, &command) {
-                    self.propose(control, command, ProposalContext { stamp, ..ProposalContext::of(cause) }, sink);
+                    self.propose(
+                        control,
+                        command,
+                        ProposalContext { stamp, ..ProposalContext::caused_by(cause) },
+                        sink,
+                    );
                 }
             }
             Admission::Duplicate(_) => {
@@ -368,7 +380,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let ledger = &self.control_nodes[control.index()].ledger;
-        if ledger.knows(&command) {
+        if ledger.is_recorded(&command) {
             return self.acknowledge(control, &command, context.cause, sink);
         }
         if let Some(current) = ledger.fences(&command) {

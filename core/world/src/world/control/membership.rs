@@ -35,12 +35,10 @@ impl World {
             Input::AddLearner(name) => {
                 require(name, |members, id| !members.everybody().contains(id), "is a member already")
             }
-            Input::Promote(name) => {
-                require_exists(name).and_then(|()| require(name, |members, id| !members.voters.contains(id), "votes already"))
-            }
-            Input::RemoveMember(name) => {
-                require_exists(name).and_then(|()| require(name, |members, id| members.everybody().contains(id), "is no member"))
-            }
+            Input::Promote(name) => require_exists(name)
+                .and_then(|()| require(name, |members, id| !members.voters.contains(id), "votes already")),
+            Input::RemoveMember(name) => require_exists(name)
+                .and_then(|()| require(name, |members, id| members.everybody().contains(id), "is no member")),
             _ => return None,
         })
     }
@@ -108,7 +106,8 @@ impl World {
         let Some((goal, method)) = self.replicated_plane.as_ref().and_then(|plane| plane.target_voters) else { return };
         let leader = self.leader().filter(|leader| self.control_nodes[leader.index()].serving);
         let is_healthy = |replica: &&Replica| replica.is_healthy();
-        let replica = leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(is_healthy);
+        let replica =
+            leader.and_then(|leader| self.control_nodes[leader.index()].replica.as_deref()).filter(is_healthy);
         let members = replica.and_then(|replica| replica.process.as_ref()).map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {
             if members.voters == goal && !members.is_joint() && members.learners.is_empty() {
@@ -130,7 +129,9 @@ impl World {
 fn control_index(name: &str) -> Result<u8, String> {
     let number = name.strip_prefix('n').and_then(|number| number.parse::<u8>().ok());
     let number = number.filter(|number| (1..=CONTROL_NODES as u8).contains(number));
-    number.map(|number| number - 1).ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
+    number
+        .map(|number| number - 1)
+        .ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
 }
 
 /// Returns the next membership change towards `goal`. New voters join as learners first and are then promoted, all at once or one at a time. The other members are removed last.

@@ -47,8 +47,9 @@ impl World {
             return Some((control, &self.control_nodes[control.index()].dispatcher));
         }
         let replicas = self.control_nodes.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
-        let lapses =
-            replicas.filter(|(_, replica)| replica.is_healthy()).filter_map(|(id, replica)| Some((id, replica.not_serving.as_deref()?)));
+        let lapses = replicas
+            .filter(|(_, replica)| replica.is_healthy())
+            .filter_map(|(id, replica)| Some((id, replica.not_serving.as_deref()?)));
         lapses
             .max_by_key(|(_, not_serving)| not_serving.term)
             .map(|(id, not_serving)| (ReplicaId(id), &not_serving.dispatcher))

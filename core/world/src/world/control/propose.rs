@@ -22,7 +22,7 @@ pub(in crate::world) struct ProposalContext {
     /// The event that led to the proposal.
     pub cause: Option<Seq>,
     /// The rule behind the decision. The compared candidates are in [`World::candidates`].
-    /*>>decision_reason*/ pub why: Option<DecisionReason>,
+    pub decision_reason: Option<DecisionReason>,
     /// The reason for rejecting the task.
     pub reject_reason: Option<RejectReason>,
     /// The reason why the worker returned the task.
@@ -34,7 +34,7 @@ pub(in crate::world) struct ProposalContext {
 }
 
 impl ProposalContext {
-    /*>>caused_by*/ pub fn of(cause: Option<Seq>) -> Self {
+    pub fn caused_by(cause: Option<Seq>) -> Self {
         Self { cause, ..Self::default() }
     }
 }
@@ -63,7 +63,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.replicated_plane.is_some() {
-            return self.add_draft(control, command, context);
+            return self.queue_proposal(control, command, context);
         }
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let cause = self.note_command(control, &command, outcome, context, sink);
@@ -103,14 +103,17 @@ impl World {
             Command::Assign { task, node } => {
                 if let Some(task_state) = self.tasks.get_mut(task) {
                     task_state.attempt = attempt;
-                    if task_state.attributes.key != TaskKey::Own {
+                    if task_state.attributes.key != TaskKey::Unique {
                         self.count_remapping(task, node);
                     }
                 }
-                match context.why {
-                    Some(reason) => {
-                        self.emit_routine(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why: reason })
-                    }
+                match context.decision_reason {
+                    Some(reason) => self.emit_routine(
+                        sink,
+                        site,
+                        cause,
+                        EventKind::TaskAssigned { task, node, attempt, why: reason },
+                    ),
                     None => cause,
                 }
             }
@@ -131,7 +134,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
-                let timeout = self.active_policies.detect_policy().map_or(silence, |detect| detect.timeout);
+                let timeout = self.active_policies.heartbeat_policy().map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
             Command::NodeUp { node } => {
@@ -139,9 +142,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::NodeUp { node })
             }
             Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
-            Command::Container(ref change) => {
-                self.note_container_command(control, change, attempt, context, sink)
-            }
+            Command::Container(ref change) => self.note_container_command(control, change, attempt, context, sink),
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
@@ -151,7 +152,7 @@ impl World {
             self.on_recorded(*command, event, sink);
         }
         if self.batch.is_some() {
-            self.note_batch(control, *command, event, sink);
+            self.update_job_progress(control, *command, event, sink);
         }
         event
     }
@@ -218,7 +219,7 @@ impl World {
         if self.replicated_plane.is_some() {
             return self.send_request(Command::Submit { task, work }, cause, sink);
         }
-        self.propose(control, Command::Submit { task, work }, ProposalContext::of(cause), sink);
+        self.propose(control, Command::Submit { task, work }, ProposalContext::caused_by(cause), sink);
     }
 
     /// Proposes a command on behalf of an input.
@@ -226,7 +227,7 @@ impl World {
         if self.replicated_plane.is_some() {
             self.send_request(command, cause, sink)
         } else {
-            self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink)
+            self.propose(ReplicaId(0), command, ProposalContext::caused_by(cause), sink)
         }
     }
 
@@ -238,7 +239,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let context = ProposalContext::of(cause);
+        let context = ProposalContext::caused_by(cause);
         match *body {
             MessageBody::Report { task, attempt, .. } => {
                 self.propose(control, Command::Finish { task, node, attempt }, context, sink);
@@ -294,8 +295,8 @@ impl World {
         if task.arrival >= self.setup.warm_up_end {
             self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
             let (completed, slowdown_sum) = &mut self.tenant_slowdowns[task.attributes.tenant.index()];
-*completed += 1;
-*slowdown_sum += u128::from(sample.slowdown);
+            *completed += 1;
+            *slowdown_sum += u128::from(sample.slowdown);
         }
         let predicted = task.predicted_work.unwrap_or(task.work);
         self.counts.deadlines_missed += u64::from(late);
@@ -332,7 +333,7 @@ impl World {
         let assigned = self.control_nodes[control.index()].ledger.assigned_to(node);
         let assigned: Vec<_> = assigned.map(|(task, record)| (task, record.attempt)).collect();
         for (task, attempt) in assigned {
-            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
+            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::caused_by(cause), sink);
         }
     }
 
@@ -363,7 +364,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let context = ProposalContext { reject_reason: Some(reason), ..ProposalContext::of(cause) };
+        let context = ProposalContext { reject_reason: Some(reason), ..ProposalContext::caused_by(cause) };
         self.propose(control, Command::Reject { task }, context, sink);
     }
 
@@ -421,7 +422,12 @@ impl World {
             _ => return cause,
         };
         self.counts.fenced += 1;
-        self.emit(sink, Site::Control(control), cause, EventKind::Fenced { task, node, attempt, current, what: message_kind })
+        self.emit(
+            sink,
+            Site::Control(control),
+            cause,
+            EventKind::Fenced { task, node, attempt, current, what: message_kind },
+        )
     }
 }
 

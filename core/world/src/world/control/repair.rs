@@ -32,7 +32,7 @@ pub(in crate::world) struct RepairState {
 /// A repair request or reply for one log entry.
 #[derive(Clone)]
 pub(in crate::world) struct Repair {
-    /*>>entry_id*/ about: EntryId,
+    entry_id: EntryId,
     /// The content of a reply; `None` in a request.
     answer: Option<Answer>,
 }
@@ -96,7 +96,7 @@ impl World {
             self.send_packet(
                 control,
                 peer,
-                PacketContent::Repair(Box::new(Repair { about: entry_id, answer: None })),
+                PacketContent::Repair(Box::new(Repair { entry_id, answer: None })),
                 cause,
                 sink,
             );
@@ -124,14 +124,20 @@ impl World {
         &mut self,
         control: ReplicaId,
         from: ReplicaId,
-        Repair { about: entry_id, answer }: Repair,
+        Repair { entry_id, answer }: Repair,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(answer) = answer else {
             if let answer @ Some(_) = replica.answer(entry_id) {
-                self.send_packet(control, from, PacketContent::Repair(Box::new(Repair { about: entry_id, answer })), cause, sink);
+                self.send_packet(
+                    control,
+                    from,
+                    PacketContent::Repair(Box::new(Repair { entry_id, answer })),
+                    cause,
+                    sink,
+                );
             }
             return;
         };

@@ -42,7 +42,7 @@ impl World {
     /// Returns the desired replica count of `service`, averaged over its autoscaler's iterations.
     pub(in crate::world) fn mean_replicas(&self, service: &str) -> Option<f64> {
         let scaler = self.scalers().iter().find(|scaler| scaler.view.name == service)?;
-(scaler.iterations > 0).then(|| scaler.desired_sum as f64 / scaler.iterations as f64)
+        (scaler.iterations > 0).then(|| scaler.desired_sum as f64 / scaler.iterations as f64)
     }
 
     pub(super) fn scalers(&self) -> &[Scaler] {

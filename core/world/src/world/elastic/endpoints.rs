@@ -26,7 +26,7 @@ pub(in crate::world) struct Endpoints {
     request_max: Resources,
     entries: Vec<Endpoint>,
     /// The number of nodes for which a first entry has been created.
-    /*>>node_count*/ nodes: usize,
+    node_count: usize,
     /// Requests that are recorded and have not ended.
     pub backlog: Gauge,
 }
@@ -53,17 +53,21 @@ impl Endpoints {
         let generated = setup.sources.iter().map(|source| (source.class, source.attributes));
         let listed =
             setup.sources.iter().flat_map(|source| &source.listed_tasks).map(|task| (task.class, task.attributes));
-        let demands = generated.chain(listed).filter(|(task_class, _)| *task_class == class).map(|(_, attributes)| attributes.demand);
+        let demands = generated
+            .chain(listed)
+            .filter(|(task_class, _)| *task_class == class)
+            .map(|(_, attributes)| attributes.demand);
         let request_max =
             demands.fold(Resources::default(), |request_max, demand| combine(&request_max, &demand, u32::max));
         let limits = &setup.services[service.index()].spec.limits;
         let requests = setup.services[service.index()].demand;
         // A container that specifies no memory or disk is limited only by its node.
-        let effective_limit = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
+        let effective_limit =
+            |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
         let memory = effective_limit(limits.memory, requests.memory);
         let disk = effective_limit(limits.disk, requests.disk);
         let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
-        Self { service, class, size, request_max, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
+        Self { service, class, size, request_max, entries: Vec::new(), node_count: 0, backlog: Gauge::default() }
     }
 
     /// Returns the capacity for requests of a replica on a node with the resources `node`. Any single request fits in it.
@@ -77,12 +81,14 @@ impl Endpoints {
 
     fn sync(&mut self, world: &World) {
         let containers = world.ledger().containers();
-        for (node, worker) in (0..).map(NodeId).zip(&world.workers).skip(self.nodes) {
+        for (node, worker) in (0..).map(NodeId).zip(&world.workers).skip(self.node_count) {
             self.entries.push(Endpoint::vacant(node, worker.name.clone()));
         }
-        self.nodes = world.workers.len();
+        self.node_count = world.workers.len();
         for Endpoint { node, container, .. } in &mut self.entries {
-            container.take_if(|id| containers.get(*id).is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some()));
+            container.take_if(|id| {
+                containers.get(*id).is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some())
+            });
         }
         let registered: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).gather();
         for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id)) {
@@ -102,8 +108,9 @@ impl Endpoints {
 
     /// Returns a vacant entry for `node`, creating one if necessary. Entries of removed nodes are reused, which bounds their number.
     fn vacant_on(&mut self, world: &World, node: NodeId) -> &mut Endpoint {
-        let vacant =
-            |predicate: &dyn Fn(NodeId) -> bool| self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node));
+        let vacant = |predicate: &dyn Fn(NodeId) -> bool| {
+            self.entries.iter().position(|entry| entry.container.is_none() && predicate(entry.node))
+        };
         if let Some(index) = vacant(&|other| other == node) {
             return &mut self.entries[index];
         }
@@ -140,7 +147,11 @@ impl World {
     pub(super) fn sync_endpoints(&mut self) {
         let mut scalers = std::mem::take(&mut state!(self).scalers);
         let mut fixed = std::mem::take(&mut state!(self).fixed_endpoints);
-        scalers.iter_mut().map(|scaler| &mut scaler.endpoints).chain(&mut fixed).for_each(|endpoints| endpoints.sync(self));
+        scalers
+            .iter_mut()
+            .map(|scaler| &mut scaler.endpoints)
+            .chain(&mut fixed)
+            .for_each(|endpoints| endpoints.sync(self));
         let elastic = state!(self);
         elastic.scalers = scalers;
         elastic.fixed_endpoints = fixed;
@@ -167,7 +178,10 @@ impl World {
     /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
     pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
         let endpoints = self.endpoints_for(task)?;
-        Some((&self.setup.services[endpoints.service.index()].spec.name, endpoints.ready().map(|entry| entry.node).collect()))
+        Some((
+            &self.setup.services[endpoints.service.index()].spec.name,
+            endpoints.ready().map(|entry| entry.node).collect(),
+        ))
     }
 
     /// Returns the number of recorded requests that are neither running nor in I/O, for one class or, with `None`, for all.
@@ -176,7 +190,8 @@ impl World {
             let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
             let servers =
                 replicas.filter(|replica| replica.service == endpoints.service).map(|replica| &replica.server);
-            let busy: usize = servers.map(|server| server.running.len() - server.switches.len() + server.blocked.len()).sum();
+            let busy: usize =
+                servers.map(|server| server.running.len() - server.switches.len() + server.blocked.len()).sum();
             endpoints.backlog.count.saturating_sub(busy as u32)
         };
         self.all_endpoints().filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
@@ -189,7 +204,7 @@ impl World {
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
         // An input may submit a request that needs more than a replica has. Cap its demand at one whole replica.
         if !endpoints.request_max.fits(&task.attributes.demand) {
-            let capacities = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own_server.capacity));
+            let capacities = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
             task.attributes.demand =
                 capacities.fold(task.attributes.demand, |demand, capacity| combine(&demand, &capacity, u32::min));
         }

@@ -38,17 +38,17 @@ pub(super) struct Scaler {
     pub loads: Vec<(Time, f64)>,
     /// The sum of the desired replica counts over all `iterations` so far.
     pub desired_sum: u64,
-pub iterations: u64,
+    pub iterations: u64,
     /// The CPU request of a container, in thousandths of a processor.
     cpu_request: u32,
-/// The CPU limit of a container, or else its request, in thousandths. The container uses all of it while warming up.
-cpu_limit: u32,
+    /// The CPU limit of a container, or else its request, in thousandths. The container uses all of it while warming up.
+    cpu_limit: u32,
     rule: Autoscaler,
     /// A user script that replaces the built-in recommendation from the metric.
     script: Option<ScriptedAutoscaler>,
     forecast: Option<Forecast>,
     /// The sequence number of the last scale request, and whether it scaled up.
-    /*>>last_change*/ last: Option<(u16, bool)>,
+    last_change: Option<(u16, bool)>,
     limit: Option<ScaleLimit>,
 }
 
@@ -74,15 +74,17 @@ impl World {
             last_turn: None,
             loads: Vec::new(),
             desired_sum: 0,
-iterations: 0,
+            iterations: 0,
             cpu_request: request,
-cpu_limit,
+            cpu_limit,
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
                 ScriptedAutoscaler::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
             }),
-            forecast: spec.predict.map(|predict| Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))),
-            last: None,
+            forecast: spec
+                .predict
+                .map(|predict| Forecast::new(iterations_in(predict.lead), predict.season.map(iterations_in))),
+            last_change: None,
             limit: None,
         })
     }
@@ -108,14 +110,14 @@ cpu_limit,
         let scaler = &mut state!(self).scalers[usize::from(index)];
         let from = record.replicas;
         scaler.desired_sum += u64::from(from);
-scaler.iterations += 1;
+        scaler.iterations += 1;
         let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let recommendation = (recommended, basis);
         let replicas = (from, from);
         let turn = ScalingTurn { at: now, measured, by_metric, recommended: recommendation, replicas, limit: None };
         scaler.last_turn = Some(turn);
-        if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scale_order) {
+        if !may_act || scaler.last_change.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
@@ -165,8 +167,8 @@ impl Scaler {
             let is_initialized = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
             let meters = hosted.find(|candidate| candidate.is_open() && Some(candidate.container) == replica.container);
-            let [busy, cpu] =
-                meters.map_or([0.0; 2], |gauges| [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]);
+            let [busy, cpu] = meters
+                .map_or([0.0; 2], |gauges| [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]);
             let used = cpu.max(if is_warming { self.cpu_limit.into() } else { 0.0 }).round();
             if is_initialized && !is_new {
                 self.history.add(now, used as u32);
@@ -250,7 +252,7 @@ impl Scaler {
     }
 
     fn count_change(&mut self, order: u16, from: u16, to: u16) {
-        let previous = self.last.replace((order, to > from));
+        let previous = self.last_change.replace((order, to > from));
         self.view.changes += 1;
         self.view.reversals += u32::from(previous.is_some_and(|(_, went_up)| went_up != (to > from)));
         self.view.peak = self.view.peak.max(to);

@@ -48,7 +48,8 @@ impl World {
         // Pool members are sorted by node ID.
         let mut members = state.pools.members.iter().peekable();
         for (node, worker) in (0..).map(NodeId).zip(&self.workers) {
-            let pool = members.next_if(|member| member.node == node).map_or("", |member| &state.spec.pools[member.pool].name);
+            let pool =
+                members.next_if(|member| member.node == node).map_or("", |member| &state.spec.pools[member.pool].name);
             let hours = worker.left_at.unwrap_or(self.now).since(worker.joined_at).as_secs_f64() / 3_600.0;
             let price = worker.price;
             match bill.lines.iter_mut().find(|line| line.pool == pool && line.price == price) {
@@ -74,7 +75,7 @@ impl World {
             }),
             ..scaler.view.clone()
         };
-        let pools = || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.figures };
+        let pools = || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
         Some(Shared::from(ElasticView {
             autoscalers: state.scalers.iter().map(autoscaler).collect(),
             pools: (!state.spec.pools.is_empty()).then(pools),
@@ -90,12 +91,12 @@ impl ShardStore {
         let total_replicas = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
         let fullest = self.shards_by_node.iter().map(|shards| shards.count()).max().unwrap_or(0);
         DataFigures {
-            moved_share: self.figures.moved / (total_replicas * self.spec.size),
+            moved_share: self.metrics.moved / (total_replicas * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
             under_replicated: self.copy_counts.iter().filter(|copies| **copies < self.spec.replicas).count() as u32,
             lost: self.lost.count(),
             imbalance: f64::from(fullest) * self.layout.members().len() as f64 / total_replicas,
-            ..self.figures
+            ..self.metrics
         }
     }
 }

@@ -15,7 +15,7 @@ use switchyard_scenario::DATA_NODES;
 use switchyard_trace::trace::{Adjustment, AnySink, Site};
 
 /// The time between two rounds of the controller.
-/*>>REBALANCE_INTERVAL*/ const ROUND: Duration = Duration::from_secs(1);
+const REBALANCE_INTERVAL: Duration = Duration::from_secs(1);
 /// The number of shards without a free source that a node skips before it waits.
 const LOOKAHEAD: usize = 32;
 /// The minimum fraction of its speed that a node keeps during transfers.
@@ -25,8 +25,8 @@ const SPEED_SHARE_MIN: f64 = 0.05;
 #[derive(Clone, Default)]
 pub(super) struct Transfers {
     todo: VecDeque<u32>,
-    /*>>incoming*/ receives: Option<Transfer>,
-    /*>>is_sending*/ sends: bool,
+    incoming: Option<Transfer>,
+    is_sending: bool,
     /// The node's speeds while transfers slow it down.
     speeds: Option<Speeds>,
 }
@@ -34,8 +34,8 @@ pub(super) struct Transfers {
 /// The speed of a node without and with the load of its transfers.
 #[derive(Clone, Copy)]
 struct Speeds {
-base: Speed,
-reduced: Speed,
+    base: Speed,
+    reduced: Speed,
 }
 
 #[derive(Clone, Copy)]
@@ -49,11 +49,11 @@ struct Transfer {
 impl Transfers {
     /// Returns the number of shard copies that the node has yet to receive.
     pub fn pending(&self) -> u32 {
-        self.todo.len() as u32 + u32::from(self.receives.is_some())
+        self.todo.len() as u32 + u32::from(self.incoming.is_some())
     }
 
     pub fn incoming(&self) -> Option<(u32, NodeId, Option<Seq>)> {
-        self.receives.map(|transfer| (transfer.shard, transfer.from, transfer.cause))
+        self.incoming.map(|transfer| (transfer.shard, transfer.from, transfer.cause))
     }
 }
 
@@ -69,11 +69,11 @@ impl World {
     }
 
     pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
-        self.set_timer_after(ROUND, Timer::Rebalance);
+        self.set_timer_after(REBALANCE_INTERVAL, Timer::Rebalance);
         store!(self).add_new_workers(&self.workers);
         let Some(control) = self.serving_control() else { return };
         if !std::mem::take(&mut store!(self).misdirected_reads).is_empty() {
-            self.control_nodes[control.index()].dispatcher.note_possible_capacity();
+            self.control_nodes[control.index()].dispatcher.mark_capacity_may_have_grown();
         }
         if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
             self.plan_moves(sink);
@@ -114,7 +114,7 @@ impl World {
         let mut copies = 0;
         for shard in 0..store.spec.shards {
             for node in store.target_replicas(shard) {
-                let is_coming = store.transfers[node.index()].receives.is_some_and(|transfer| transfer.shard == shard);
+                let is_coming = store.transfers[node.index()].incoming.is_some_and(|transfer| transfer.shard == shard);
                 if !is_coming && !store.has(node, shard) {
                     store.transfers[node.index()].todo.push_back(shard);
                     copies += 1;
@@ -142,7 +142,9 @@ impl World {
             }
             let can_drop = holders.iter().all(|holder| store.has(*holder, shard))
                 && !reads.contains(&(shard, node))
-                && !store.transfers.iter().any(|transfers| transfers.receives.is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node)));
+                && !store.transfers.iter().any(|transfers| {
+                    transfers.incoming.is_some_and(|transfer| (transfer.shard, transfer.from) == (shard, node))
+                });
             if store.target_replicas(shard).contains(&node) {
                 self.propose_holder(control, (shard, node), store.plan_event, sink);
             } else if can_drop && self.workers[node.index()].is_healthy() {
@@ -168,7 +170,7 @@ impl World {
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
         if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
             let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot_count };
-            self.propose(control, Command::Container(change), ProposalContext::of(cause), sink);
+            self.propose(control, Command::Container(change), ProposalContext::caused_by(cause), sink);
         }
     }
 
@@ -178,7 +180,7 @@ impl World {
         &mut self,
         shard: u32,
         from: NodeId,
-to: NodeId,
+        to: NodeId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
@@ -198,7 +200,7 @@ to: NodeId,
             let mut skipped = 0;
             while skipped < LOOKAHEAD
                 && self.workers[to.index()].is_healthy()
-                && self.store().transfers[to.index()].receives.is_none()
+                && self.store().transfers[to.index()].incoming.is_none()
                 && let Some(shard) = store!(self).transfers[to.index()].todo.pop_front()
             {
                 if !self.start_transfer(shard, to, sink) {
@@ -221,24 +223,24 @@ to: NodeId,
             return true;
         }
         let is_source = |from: &NodeId| {
-            store.has(*from, shard) && !store.transfers[from.index()].sends && self.is_connected(*from, to)
+            store.has(*from, shard) && !store.transfers[from.index()].is_sending && self.is_connected(*from, to)
         };
         let Some(from) = (0..store.shards_by_node.len() as u16).map(NodeId).find(is_source) else { return false };
         let duration = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
         let cause = self.emit_adjustment(sink, to, store.plan_event, Adjustment::ShardCopying { shard, from, to });
         let timer = self.set_timer_at(self.now + duration, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
-        transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
-        transfers[from.index()].sends = true;
+        transfers[to.index()].incoming = Some(Transfer { shard, from, timer, cause });
+        transfers[from.index()].is_sending = true;
         true
     }
 
     pub(super) fn on_shard_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
         self.abort_transfers(None, sink);
         let store = store!(self);
-        if let Some(Transfer { shard, from, cause, .. }) = store.transfers[to.index()].receives.take() {
-            store.transfers[from.index()].sends = false;
-            store.figures.moved += store.spec.size;
+        if let Some(Transfer { shard, from, cause, .. }) = store.transfers[to.index()].incoming.take() {
+            store.transfers[from.index()].is_sending = false;
+            store.metrics.moved += store.spec.size;
             self.take_copy(shard, to, cause, sink);
         }
         self.start_transfers(sink);
@@ -256,14 +258,15 @@ to: NodeId,
     /// Aborts each transfer whose sender and receiver can no longer reach each other.
     pub(super) fn abort_transfers(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         for to in (0..self.store().transfers.len() as u16).map(NodeId) {
-            let disconnected = self.store().transfers[to.index()].receives.filter(|transfer| !self.is_connected(transfer.from, to));
+            let disconnected =
+                self.store().transfers[to.index()].incoming.filter(|transfer| !self.is_connected(transfer.from, to));
             let Some(Transfer { shard, from, timer, cause: start_event }) = disconnected else { continue };
             self.event_queue.cancel(timer);
             let store = store!(self);
-            store.transfers[to.index()].receives = None;
-            store.transfers[from.index()].sends = false;
+            store.transfers[to.index()].incoming = None;
+            store.transfers[from.index()].is_sending = false;
             store.transfers[to.index()].todo.push_back(shard);
-            store.figures.aborted += 1;
+            store.metrics.aborted += 1;
             self.emit_adjustment(sink, to, cause.or(start_event), Adjustment::ShardCopyAborted { shard, from, to });
         }
     }
@@ -276,8 +279,9 @@ to: NodeId,
             return;
         }
         let transfers = &mut store.transfers[node.index()];
-        let base = transfers.speeds.filter(|speeds| speeds.reduced == worker.speed).map_or(worker.speed, |speeds| speeds.base);
-        let count = u8::from(transfers.sends) + u8::from(transfers.receives.is_some());
+        let base =
+            transfers.speeds.filter(|speeds| speeds.reduced == worker.speed).map_or(worker.speed, |speeds| speeds.base);
+        let count = u8::from(transfers.is_sending) + u8::from(transfers.incoming.is_some());
         let speed_share = (1.0 - store.transfer_load * f64::from(count)).max(SPEED_SHARE_MIN);
         let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
         transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });

@@ -25,7 +25,7 @@ pub(super) struct Pools {
     pub members: Vec<PoolNode>,
     pub orders: Vec<NodeOrder>,
     pub last_add: Option<Time>,
-    /*>>metrics*/ pub figures: PoolFigures,
+    pub metrics: PoolFigures,
     rng: Rng,
 }
 
@@ -41,10 +41,10 @@ pub(super) struct PoolNode {
 /// The drain of a node that is to be removed from its pool.
 #[derive(Clone, Copy)]
 pub(super) struct Retiring {
-pub since: Time,
-pub reason: Retirement,
-/// The event that announced the drain.
-pub cause: Option<Seq>,
+    pub since: Time,
+    pub reason: Retirement,
+    /// The event that announced the drain.
+    pub cause: Option<Seq>,
 }
 
 /// A node that is starting.
@@ -69,7 +69,7 @@ impl Pools {
     pub fn new(seed: u64) -> Self {
         let metrics = PoolFigures::default();
         let rng = Rng::stream(seed, "pools");
-        Self { members: Vec::new(), orders: Vec::new(), last_add: None, figures: metrics, rng }
+        Self { members: Vec::new(), orders: Vec::new(), last_add: None, metrics, rng }
     }
 }
 
@@ -161,7 +161,7 @@ impl World {
 
     /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their daemons. Leaves whatever does not fit in `pending`.
     pub(super) fn pack(&self, pool: &Pool, max_nodes: usize, pending: &mut [PendingDemand]) -> Packing {
-        let NodeAttributes { labels, taints, extended_resources, .. } = NodeAttributes::of(&pool.name, &pool.node);
+        let NodeAttributes { labels, taints, extended_resources, .. } = NodeAttributes::new(&pool.name, &pool.node);
         let taints = taints.iter().map(pod::kube_taint).collect();
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
@@ -170,7 +170,8 @@ impl World {
         };
         let mut free = size(capacity(&pool.node));
         for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
-            (0..free.len()).for_each(|resource| free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource]));
+            (0..free.len())
+                .for_each(|resource| free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource]));
         }
         let mut packing = Packing::new(free, max_nodes);
         for group in pending {
@@ -206,7 +207,8 @@ impl World {
         let Some(index) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
         let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
-        let mut names = (earlier_count + 1..=earlier_count + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
+        let mut names =
+            (earlier_count + 1..=earlier_count + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
         let name = names.find(|name| self.node_by_name(name).is_err());
         self.on_input(&Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }), cause, sink);
         if self.workers.len() == node.index() {
@@ -216,8 +218,8 @@ impl World {
         let pools = &mut state!(self).pools;
         pools.members.push(PoolNode { node, pool, unneeded: Unneeded::default(), retiring: None });
         pools.last_add = Some(self.now);
-        pools.figures.added += 1;
-        pools.figures.peak = pools.figures.peak.max(in_service);
+        pools.metrics.added += 1;
+        pools.metrics.peak = pools.metrics.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
             let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
             self.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));

@@ -20,10 +20,12 @@ const TRIALS: usize = 30;
 
 impl World {
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let NodeScaling { threshold, unneeded, delay_after_add, consolidate, at_once: max_leaving_share, .. } = self.elastic().spec.nodes;
+        let NodeScaling { threshold, unneeded, delay_after_add, consolidate, at_once: max_leaving_share, .. } =
+            self.elastic().spec.nodes;
         let rule = Rule { threshold, unneeded, delay_after_add };
         let last_add = self.elastic().pools.last_add;
-        let mut leaving: Vec<_> = self.pool_members().filter(|member| member.retiring.is_some()).map(|member| member.node).collect();
+        let mut leaving: Vec<_> =
+            self.pool_members().filter(|member| member.retiring.is_some()).map(|member| member.node).collect();
         let max_leaving = (self.pool_members().count() as f64 * max_leaving_share).ceil() as usize;
         let is_settled = self.elastic().pools.orders.is_empty();
         let mut trials = 0;
@@ -50,9 +52,10 @@ impl World {
                 replaceable.push(member);
             }
         }
-        if is_settled && leaving.is_empty() && max_leaving > 0 && rule.is_calm(self.now, last_add) {
+        if is_settled && leaving.is_empty() && max_leaving > 0 && rule.is_cooldown_over(self.now, last_add) {
             sort_by_key(&mut replaceable, |member| ((self.requested_share(member.node) * 1e6) as u64, 0));
-            let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(TRIALS)).rev().map(|count| &replaceable[..count]);
+            let multi_node_sets =
+                (2..=replaceable.len().min(max_leaving).min(TRIALS)).rev().map(|count| &replaceable[..count]);
             let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(TRIALS));
             if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
                 let order = Adjustment::ReplacementOrdered { pool: pool as u8, replaces: replaces.len() as u16 };
@@ -67,7 +70,7 @@ impl World {
         let pools = &self.elastic().spec.pools;
         let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
         let mut best_pool = None;
-let mut best_price = set.iter().map(|member| price(&pools[member.pool])).sum::<f64>();
+        let mut best_price = set.iter().map(|member| price(&pools[member.pool])).sum::<f64>();
         if !self.may_leave(set, 0) || pools.iter().all(|pool| price(pool) >= best_price) {
             return None;
         }
@@ -81,7 +84,7 @@ let mut best_price = set.iter().map(|member| price(&pools[member.pool])).sum::<f
             let packing = self.pack(pool, self.pool_headroom(index).min(1), &mut unplaced_services.clone());
             if packing.nodes() == 1 && packing.pods() == unplaced_services.len() as u64 && price(pool) < best_price {
                 best_pool = Some(index);
-best_price = price(pool);
+                best_price = price(pool);
             }
         }
         Some((best_pool?, nodes))
@@ -123,15 +126,15 @@ best_price = price(pool);
 
     /// Returns whether `node` has tasks that run outside containers.
     fn holds_tasks(&self, node: NodeId) -> bool {
-        self.workers[node.index()].own_server.has_tasks()
+        self.workers[node.index()].host_server.has_tasks()
     }
 
     fn requested_share(&self, node: NodeId) -> f64 {
         let worker = &self.workers[node.index()];
-        let capacity = worker.own_server.capacity;
-        let free = worker.own_server.free;
+        let capacity = worker.host_server.capacity;
+        let free = worker.host_server.free;
         unneeded::utilisation(
-            [[worker.own_server.cpu_in_use(), capacity.cpu], [capacity.memory - free.memory, capacity.memory]]
+            [[worker.host_server.cpu_in_use(), capacity.cpu], [capacity.memory - free.memory, capacity.memory]]
                 .map(|pair| pair.map(f64::from)),
         )
     }
@@ -161,7 +164,8 @@ best_price = price(pool);
     /// Removes the retiring nodes that are drained, and returns those whose drain has timed out to service.
     pub(super) fn finish_retirements(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for index in 0..self.elastic().pools.members.len() {
-            let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } = self.elastic().pools.members[index]
+            let PoolNode { node, retiring: Some(Retiring { since, reason, cause }), .. } =
+                self.elastic().pools.members[index]
             else {
                 continue;
             };
@@ -174,7 +178,7 @@ best_price = price(pool);
             } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= DRAIN_TIMEOUT {
                 let member = self.pool_member(node);
                 member.retiring = None;
-member.unneeded = Default::default();
+                member.unneeded = Default::default();
                 let cause = self.emit_control_adjustment(sink, cause, Adjustment::NodeKept { node });
                 self.cordon(node, false, cause, sink);
             }
@@ -184,7 +188,7 @@ member.unneeded = Default::default();
     pub(super) fn remove_member(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let member = self.pool_members().find(|member| member.node == node);
         let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else { return };
-        let metrics = &mut state!(self).pools.figures;
+        let metrics = &mut state!(self).pools.metrics;
         *match reason {
             Retirement::Unneeded => &mut metrics.removed,
             Retirement::Replaced => &mut metrics.replaced,

@@ -61,7 +61,7 @@ pub(super) struct ShardStore {
     pub must_plan: bool,
     /// The event of the last plan.
     pub plan_event: Option<Seq>,
-    /*>>metrics*/ pub figures: DataFigures,
+    pub metrics: DataFigures,
     readers: Vec<ClassId>,
 }
 
@@ -116,8 +116,8 @@ impl ShardStore {
 
     pub fn size_bytes(&self) -> usize {
         const REPLICA_BYTES: usize = 16;
-// Each shard also takes one bit per member.
-self.copy_counts.len() * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
+        // Each shard also takes one bit per member.
+        self.copy_counts.len() * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
     }
 }
 
@@ -136,7 +136,7 @@ impl World {
             misdirected_reads: Vec::new(),
             must_plan: false,
             plan_event: None,
-            figures: DataFigures::default(),
+            metrics: DataFigures::default(),
             readers: spec.read_by.iter().filter_map(|class| self.class_by_name(class)).collect(),
             spec,
         };
@@ -190,13 +190,13 @@ impl World {
             return ShardRead::Served;
         };
         if store.lost.contains(shard) {
-            store.figures.failed_reads += 1;
+            store.metrics.failed_reads += 1;
             return ShardRead::Failed;
         }
         if store.has(node, shard) {
             return ShardRead::Served;
         }
-        store.figures.misdirected += 1;
+        store.metrics.misdirected += 1;
         store.misdirected_reads.push((shard, node));
         ShardRead::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
     }

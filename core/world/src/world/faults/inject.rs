@@ -46,16 +46,16 @@ impl World {
             Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
             }
-            Input::LyingDisk { node, writes } => Some(self.check_lie(node, *writes)),
+            Input::LyingDisk { node, writes } => Some(self.check_lying_disk(node, *writes)),
             Input::CorruptDisk { node, back: from_end } => Some(self.check_corruption(node, *from_end)),
             Input::CorruptResults(name) => Some(self.check_results(name)),
             Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
             Input::FillDisk(name) => Some(require_disk(name, false, "is full already")),
             Input::FreeDisk(name) => Some(require_disk(name, true, "is not full")),
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => {
-                Some(require_healthy(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())))
-            }
+            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => Some(
+                require_healthy(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())),
+            ),
             Input::ReadAs { node, .. } => Some(require_healthy(node)),
             Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {
                 Some(require_replicated())
@@ -173,11 +173,13 @@ impl World {
         self.step_on_request(node, request(id), None, sink);
     }
 
-    /*>>check_lying_disk*/ fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {
+    fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), String> {
         let replica = self.control_by_name(name).and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
             None => Err(format!("there is no control node {name:?}")),
-            Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
+            Some(unsynced_max) if unsynced_max == writes && writes == 0 => {
+                Err(format!("the disk of {name} tells the truth already"))
+            }
             Some(unsynced_max) if unsynced_max == writes => Err(format!("the disk of {name} lies already")),
             Some(_) => Ok(()),
         }
@@ -217,7 +219,9 @@ impl World {
             let due = due(self, index).max(self.now);
             let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
-                let Some(armed) = armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election) else { continue };
+                let Some(armed) = armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election) else {
+                    continue;
+                };
                 self.event_queue.cancel(armed.id);
                 armed.due = due;
                 armed.id = self.event_queue.set(due, Rank::Timer, Timer::Replica { control, index: slot as u16 });

@@ -40,7 +40,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Result<(), String> {
         if self.has_selector(input) {
-            let results = self.expand_selector(input)?.into_iter().map(|expanded| self.try_input(&expanded, cause, sink));
+            let results =
+                self.expand_selector(input)?.into_iter().map(|expanded| self.try_input(&expanded, cause, sink));
             return results.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
@@ -55,7 +56,8 @@ impl World {
         {
             return;
         }
-        let may_affect_leader = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
+        let may_affect_leader =
+            matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
         let leader = self.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
@@ -176,7 +178,7 @@ impl World {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
         let attributes = self.setup.task_attributes(submit.traits(), self.setup.class_attributes(class));
-        let fits = |worker: &Worker| !worker.removed && worker.own_server.capacity.fits(&attributes.demand);
+        let fits = |worker: &Worker| !worker.removed && worker.host_server.capacity.fits(&attributes.demand);
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
         }
@@ -216,9 +218,9 @@ impl World {
         self.workers_by_name.insert(index, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue_stream = self.policy_choices.len();
-        let queue = self.local_queue(ServerId::own(node), 1, queue_stream);
+        let queue = self.local_queue(ServerId::of_worker(node), 1, queue_stream);
         let mut worker = Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
-        worker.own_server.set_sharing(self.active_policies.discipline.shares(), self.now);
+        worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.intern_image(image);
@@ -284,7 +286,10 @@ impl World {
     /// Schedules a worker's first heartbeat, staggered so that workers created together do not all send at once.
     pub(in crate::world) fn schedule_first_heartbeat(&mut self, node: NodeId) {
         if let Some(heartbeat) = self.active_policies.heartbeat {
-            self.arm_heartbeat(node, Duration((heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1) / u64::from(HEARTBEAT_PHASES)).max(1)));
+            self.arm_heartbeat(
+                node,
+                Duration((heartbeat.0 * u64::from(node.0 % HEARTBEAT_PHASES + 1) / u64::from(HEARTBEAT_PHASES)).max(1)),
+            );
         }
     }
 

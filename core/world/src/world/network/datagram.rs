@@ -19,7 +19,7 @@ use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 
 /// Extra delay of a lost message on an ordered link.
-/*>>RESEND_DELAY*/ const RESEND: Duration = Duration::from_millis(40);
+const RESEND_DELAY: Duration = Duration::from_millis(40);
 
 /// Maximum number of messages in flight on an ordered link. Further messages are dropped, as if the connection had broken.
 const CONNECTION_MESSAGES_MAX: u32 = 65_536;
@@ -102,10 +102,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.route_and_put([from, to], content.kind(), content, cause, sink);
+        self.route_and_schedule([from, to], content.kind(), content, cause, sink);
     }
 
-    /*>>route_and_schedule*/ fn route_and_put(
+    fn route_and_schedule(
         &mut self,
         [from, to]: [ReplicaId; 2],
         message_kind: MessageKind,
@@ -121,15 +121,29 @@ impl World {
         if in_flight >= LINK_MESSAGES_MAX && (in_flight >= CONNECTION_MESSAGES_MAX || !is_ordered()) {
             let message = sent_seq.unwrap_or_default();
             let reason = DropReason::Full;
-            self.emit(sink, Site::Control(from), sent_seq, EventKind::MessageDropped { message, what: message_kind, reason });
+            self.emit(
+                sink,
+                Site::Control(from),
+                sent_seq,
+                EventKind::MessageDropped { message, what: message_kind, reason },
+            );
             return;
         }
         // A duplicate is scheduled before the original.
         let sent = self.now;
         let first_due = duplicate_due.unwrap_or(due);
         let Some(vacancy) = self.schedule_packet(link_index, first_due) else { return };
-        let slot =
-            vacancy.fill(Packet { from, to, link_index, content, kind: message_kind, sent_seq, sent, due: first_due, drop_reason });
+        let slot = vacancy.fill(Packet {
+            from,
+            to,
+            link_index,
+            content,
+            kind: message_kind,
+            sent_seq,
+            sent,
+            due: first_due,
+            drop_reason,
+        });
         if duplicate_due.is_some() {
             self.repeat_packet(slot, due);
         }
@@ -160,7 +174,7 @@ impl World {
         self.control_nodes.get(to.index())?;
         let from = Site::Control(from);
         let to = Site::Control(to);
-        let link_key = LinkKey::of(from, to);
+        let link_key = LinkKey::new(from, to);
         let region_latency = self.region_latency(from, to, || None);
         let plane = self.replicated_plane.as_mut()?;
         let rng = &mut plane.packets.rng;
@@ -185,7 +199,7 @@ impl World {
         }
         if plane.packets.is_ordered {
             if !link.is_dead && lost.take().is_some() {
-                due = due + RESEND;
+                due = due + RESEND_DELAY;
             }
             due = due.max(link.due);
             duplicate_due = None;
@@ -205,7 +219,8 @@ impl World {
     /// Applies a user's `input` to the packet that event `sent_seq` sent: drops it, holds it, or delivers it now.
     pub(in crate::world) fn intercept_packet(&mut self, sent_seq: Seq, input: &Input) {
         let Some(plane) = &mut self.replicated_plane else { return };
-        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq)) else {
+        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, packet)| packet.sent_seq == Some(sent_seq))
+        else {
             return;
         };
         if let Input::Drop(_) = input {
@@ -226,7 +241,9 @@ impl World {
     #[inline]
     pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();
-        replica.is_some_and(|replica| replica.is_up() || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_))))
+        replica.is_some_and(|replica| {
+            replica.is_up() || (replica.repairing.is_some() && matches!(content, PacketContent::Repair(_)))
+        })
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
@@ -256,7 +273,8 @@ impl World {
             self.emit(sink, site, sent_seq, EventKind::MessageDropped { message, what: message_kind, reason });
             return;
         }
-        let cause = self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what: message_kind });
+        let cause =
+            self.emit_routine(sink, site, sent_seq, EventKind::MessageDelivered { message, what: message_kind });
         match content {
             PacketContent::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             PacketContent::Repair(repair) if self.is_reachable(site) => {

@@ -40,7 +40,7 @@ pub(in crate::world) struct InFlight {
     /// Arrival time of the final transmission.
     pub arrives: Time,
     /// Number of transmissions that are still to be lost.
-    pub losses_left: u8,
+    pub drops_before_delivery: u8,
     /// The reason why the current transmission will be dropped, if already known.
     pub drop_reason: Option<DropReason>,
     /// Whether the message was lost and has not been retransmitted yet.
@@ -159,7 +159,7 @@ impl Network {
     /// Returns whether a message from `from` to `to` arrives as soon as it is sent.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
-        self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_open(from, to))
+        self.latency.is_none() && (self.links.is_empty() && self.is_fault_free() || self.is_idle_and_healthy(from, to))
     }
 
     /// Returns whether no link is cut or impaired.
@@ -169,10 +169,10 @@ impl Network {
     }
 
     /// Returns whether the link has no fault and no message in flight.
-    /*>>is_idle_and_healthy*/ fn is_open(&self, from: Site, to: Site) -> bool {
+    fn is_idle_and_healthy(&self, from: Site, to: Site) -> bool {
         let idle = self
             .indices
-            .get(LinkKey::of(from, to))
+            .get(LinkKey::new(from, to))
             .is_none_or(|link_index| self.links[link_index as usize].in_flight_count == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
@@ -274,14 +274,14 @@ impl Network {
 
     /// Updates the faults cached in the [`Link`] from `from` to `to`, if it exists.
     fn refresh(&mut self, from: Site, to: Site) {
-        let Some(link_index) = self.indices.get(LinkKey::of(from, to)) else { return };
+        let Some(link_index) = self.indices.get(LinkKey::new(from, to)) else { return };
         let is_cut = self.is_cut(from, to);
-let is_dead = self.is_dead(from, to);
-let impaired = self.impairment(from, to).map(Box::new);
-let link = self.link(link_index);
-link.is_cut = is_cut;
-link.is_dead = is_dead;
-link.impaired = impaired;
+        let is_dead = self.is_dead(from, to);
+        let impaired = self.impairment(from, to).map(Box::new);
+        let link = self.link(link_index);
+        link.is_cut = is_cut;
+        link.is_dead = is_dead;
+        link.impaired = impaired;
     }
 
     /// Removes all cuts and impairments. Returns the number of timers that no longer count as housekeeping.

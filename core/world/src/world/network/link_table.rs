@@ -22,7 +22,7 @@ pub(in crate::world) struct LinkKey {
 
 impl LinkKey {
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>new*/ pub fn of(from: Site, to: Site) -> Self {
+    pub fn new(from: Site, to: Site) -> Self {
         let is_outbound = matches!(from, Site::Gateway | Site::Control(_));
         let (hub, other, direction) = if is_outbound { (from, to, 0) } else { (to, from, INBOUND) };
         let (hub_kind, hub_id) = kind_and_id(hub);
@@ -90,24 +90,25 @@ mod tests {
 
     #[test]
     fn every_link_keeps_its_index_and_its_direction() {
-        let sites_with_id = |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
+        let sites_with_id =
+            |id| [Site::Client(ClassId(id)), Site::Control(ReplicaId(id as u8)), Site::Worker(NodeId(id))];
         let sites = || [7, 0, 1_000, 1].into_iter().flat_map(sites_with_id).chain([Site::Gateway]);
         let pairs = || (0..).zip(sites().flat_map(|from| sites().map(move |to| (from, to))));
         let mut indices = LinkTable::default();
         for (index, (from, to)) in pairs() {
-            let key = LinkKey::of(from, to);
+            let key = LinkKey::new(from, to);
             assert_eq!(key.sites(), [from, to]);
             assert_eq!(indices.get(key), None);
             indices.insert(key, index);
         }
-        assert!(pairs().all(|(index, (from, to))| indices.get(LinkKey::of(from, to)) == Some(index)));
+        assert!(pairs().all(|(index, (from, to))| indices.get(LinkKey::new(from, to)) == Some(index)));
     }
 
     #[test]
     fn streams_keep_their_released_numbers() {
         let worker = Site::Worker(NodeId(9));
         let control = Site::Control(ReplicaId(1));
-        assert_eq!(LinkKey::of(worker, control).stream(), 0x0003_0009_0002_0001);
-        assert_eq!(LinkKey::of(control, worker).stream(), 0x0002_0001_0003_0009);
+        assert_eq!(LinkKey::new(worker, control).stream(), 0x0003_0009_0002_0001);
+        assert_eq!(LinkKey::new(control, worker).stream(), 0x0002_0001_0003_0009);
     }
 }

@@ -30,7 +30,7 @@ struct Impairment {
     /// Number of lost transmissions.
     losses: u8,
     /// The delay that the lost transmissions add to the successful one.
-    /*>>retry_delay*/ retries: Duration,
+    retry_delay: Duration,
     /// The time between the arrivals of the message and of its duplicate, if there is one.
     duplicate_delay: Option<Duration>,
 }
@@ -50,7 +50,7 @@ impl World {
         if self.network.is_instant(from, to) {
             self.deliver(&envelope, sink)
         } else {
-            self.send_over_link(&envelope, LinkKey::of(from, to), sink)
+            self.send_over_link(&envelope, LinkKey::new(from, to), sink)
         }
     }
 
@@ -59,24 +59,24 @@ impl World {
         let transit = self.network.draw_transit(link_key, self.now) + self.region_latency(from, to, || body.task());
         let link_index = self.network.link_index(link_key);
         let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
-        let Impairment { transit, losses: losses_left, retries: retry_delay, duplicate_delay } =
+        let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
             if impaired.is_some() || self.network.is_lossy() {
                 self.draw_impairment(link_index, transit, !body.is_heartbeat())
             } else {
-                Impairment { transit, losses: 0, retries: Duration::ZERO, duplicate_delay: None }
+                Impairment { transit, losses: 0, retry_delay: Duration::ZERO, duplicate_delay: None }
             };
         // The message also waits for those sent before it on this connection.
         let soonest = self.now + transit;
         let arrives = (soonest + retry_delay).max(due);
         if in_flight_count >= LINK_MESSAGES_MAX
             && body.is_resent(self.replicated_plane.is_some())
-            && !self.carries_window(envelope, in_flight_count)
+            && !self.gateway_link_has_capacity(envelope, in_flight_count)
         {
             return self.drop_for_overflow(envelope, arrives, sink);
         }
         // Messages that are due at the same time arrive in order of transmission, so a later message would overtake a retransmitted one. The extra microsecond prevents that.
         self.network.link(link_index).due = arrives + Duration(u64::from(!retry_delay.is_zero()));
-        let due = arrival_of(soonest, arrives, losses_left);
+        let due = arrival_of(soonest, arrives, drops_before_delivery);
         let is_housekeeping = body.is_heartbeat() || is_dead;
         let cause = self.emit_sent(envelope, due, sink);
         let slot = self.network.vacant_slot(link_index).fill(InFlight {
@@ -86,7 +86,7 @@ impl World {
             due,
             transit,
             arrives,
-            losses_left,
+            drops_before_delivery,
             drop_reason: None,
             awaits_resend: false,
             is_housekeeping,
@@ -118,14 +118,16 @@ impl World {
             duplicate_delay = (rng.unit() < impaired.duplicate).then_some(delay);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
-        Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), duplicate_delay }
+        Impairment { transit, losses, retry_delay: Duration((transit + RETRY).0 * tries), duplicate_delay }
     }
 
     /// Returns whether the link leads to or from the gateway and accepts a message beyond `in_flight_count`. As long as such a link delivers, it holds a whole request window plus the repeats that a slow round trip causes.
     #[cold]
-    /*>>gateway_link_has_capacity*/ fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
+    fn gateway_link_has_capacity(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
         let delivers = !self.network.is_dead(from, to) && !self.is_inbox_full(to);
-        (from == Site::Gateway || to == Site::Gateway) && delivers && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
+        (from == Site::Gateway || to == Site::Gateway)
+            && delivers
+            && (in_flight_count as usize) < GATEWAY_LINK_MESSAGES_MAX
     }
 
     /// Schedules a copy of the message in `slot` to arrive `delay` after it. The copy is dropped on arrival unless it is a heartbeat.
@@ -134,7 +136,8 @@ impl World {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
         let due = flight.arrives + delay;
         let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
-        let duplicate = InFlight { due, drop_reason, is_housekeeping: true, losses_left: 0, ..flight.clone() };
+        let duplicate =
+            InFlight { due, drop_reason, is_housekeeping: true, drops_before_delivery: 0, ..flight.clone() };
         let slot = self.network.vacant_slot(duplicate.link_index).fill(duplicate);
         self.periodic_timers += 1;
         self.event_queue.push(due, Rank::Arrival, Timer::Deliver(slot));
@@ -146,7 +149,12 @@ impl World {
         let sent = self.emit_sent(envelope, due, sink);
         let message = sent.unwrap_or_default();
         let kind = envelope.body.kind();
-        self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what: kind, reason: DropReason::Full });
+        self.emit(
+            sink,
+            envelope.from,
+            sent,
+            EventKind::MessageDropped { message, what: kind, reason: DropReason::Full },
+        );
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -173,7 +181,7 @@ impl World {
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         let reason = if flight.drop_reason.is_some() {
             flight.drop_reason
-        } else if flight.losses_left > 0 {
+        } else if flight.drops_before_delivery > 0 {
             Some(DropReason::Lost)
         } else if link.is_cut {
             Some(DropReason::Cut)
@@ -208,7 +216,7 @@ impl World {
     fn schedule_resend(&mut self, slot: u32) {
         let is_final = self.now > self.network.repairs_end;
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        flight.losses_left = flight.losses_left.saturating_sub(1);
+        flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
         flight.awaits_resend = true;
         flight.is_housekeeping = link.is_dead;
         // Stop retransmitting on a permanently dead link, except for a control node's message: `on_resend` must still remove that once its sender is down.
@@ -239,7 +247,7 @@ impl World {
             return;
         }
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses_left);
+        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.drops_before_delivery);
         let envelope = flight.envelope;
         let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
         flight.sent = self.now;
@@ -263,7 +271,7 @@ impl World {
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
         self.event_queue.withdraw(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
-            flight.losses_left = 0;
+            flight.drops_before_delivery = 0;
             flight.drop_reason = flight.drop_reason.filter(|reason| *reason == DropReason::Taken);
             flight.due = self.now;
             self.event_queue.push(self.now, Rank::Arrival, Timer::Deliver(slot));

@@ -9,13 +9,13 @@ use switchyard_consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
 use switchyard_trace::trace::Site;
 
 /// The message loss rate from which consecutive heartbeats are lost often enough to depose leaders.
-/*>>DISRUPTIVE_LOSS_RATE*/ const LOSSY: f64 = 0.1;
+const DISRUPTIVE_LOSS_RATE: f64 = 0.1;
 
 /// The rate of a clock without drift, in thousandths.
 const NOMINAL_CLOCK_RATE: u32 = 1_000;
 
 impl World {
-    /*>>replicas_matching*/ fn replicas_that(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
+    fn replicas_matching(&self, predicate: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
         let nodes = self.control_nodes.iter().zip((0..).map(ReplicaId));
         nodes.filter_map(|(node, id)| predicate(id, node.replica.as_deref()?).then_some(id)).collect()
     }
@@ -30,22 +30,23 @@ impl World {
     fn has_deaf_leader(&self) -> bool {
         let Some((leader, members)) = self.leader().zip(self.members()) else { return false };
         let is_open = |from, to| !self.network.is_dead(Site::Control(from), Site::Control(to));
-        let reached = self.replicas_that(&|id, replica| replica.is_healthy() && is_open(leader, id));
-        let heard = self.replicas_that(&|id, _| reached.contains(id) && is_open(id, leader));
+        let reached = self.replicas_matching(&|id, replica| replica.is_healthy() && is_open(leader, id));
+        let heard = self.replicas_matching(&|id, _| reached.contains(id) && is_open(id, leader));
         quorum::is_quorum(&members, reached) && !quorum::is_quorum(&members, heard)
     }
 
     /// Updates whether the control plane has a leader and can commit. Call it after anything that can change the leader or the nodes that the leader reaches.
     pub(in crate::world) fn update_availability(&mut self) {
         let Some(plane) = &self.replicated_plane else { return };
-        let leaders = self.replicas_that(&|id, replica| self.control_nodes[id.index()].serving && !replica.paused);
-        let recovering = self.replicas_that(&|_, replica| replica.process.as_ref().is_some_and(|process| process.is_recovering()));
+        let leaders = self.replicas_matching(&|id, replica| self.control_nodes[id.index()].serving && !replica.paused);
+        let recovering = self
+            .replicas_matching(&|_, replica| replica.process.as_ref().is_some_and(|process| process.is_recovering()));
         let can_commit = |leader: ReplicaId| {
             let process =
                 self.control_nodes[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
             let Some(view) = process.map(|process| process.view()) else { return false };
             let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
-            let writers = self.replicas_that(&|id, replica| {
+            let writers = self.replicas_matching(&|id, replica| {
                 replica.is_healthy()
                     && !self.is_blocked_by_disk(replica)
                     && !is_dead(leader, id)
@@ -72,7 +73,7 @@ impl World {
         let processes = self.control_nodes.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
         let latest = processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
         let members = latest.map_or(plane.initial_membership, |view| view.membership);
-        let up = self.replicas_that(&|_, replica| replica.is_healthy());
+        let up = self.replicas_matching(&|_, replica| replica.is_healthy());
         if plane.params.waits_for_all() {
             return up.is_empty().then_some(Cause::NoQuorum);
         }
@@ -87,7 +88,8 @@ impl World {
     pub(super) fn active_fault(&self) -> Option<Cause> {
         let is_cut = !self.network.is_fault_free();
         let Some(plane) = &self.replicated_plane else { return is_cut.then_some(Cause::Partition) };
-        let any_replica = |predicate: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| predicate(replica)).is_empty();
+        let any_replica =
+            |predicate: &dyn Fn(&Replica) -> bool| !self.replicas_matching(&|_, replica| predicate(replica)).is_empty();
         let can_commit = self.counts.can_commit.is_on();
         // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
         let is_slow = |replica: &Replica| {
@@ -110,7 +112,7 @@ impl World {
         } else if self.violation.is_some() || plane.protocol.mistake.is_some() {
             Some(Cause::Unsafe)
         } else {
-            (any_replica(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow)
+            (any_replica(&is_slow) || self.setup.loss >= DISRUPTIVE_LOSS_RATE).then_some(Cause::TooSlow)
         }
     }
 

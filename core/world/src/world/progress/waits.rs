@@ -41,7 +41,7 @@ pub(super) struct LivenessSurvey<'a> {
     world: &'a World,
     /// Location of each task, indexed by its ID minus `first_task_id`.
     locations: Vec<TaskLocation>,
-    /*>>first_task_id*/ first: u32,
+    first_task_id: u32,
     /// Whether a task is making progress on any worker.
     pub is_busy: bool,
     /// Whether any task occupies its worker while it waits for its downstream calls.
@@ -75,7 +75,7 @@ impl<'a> LivenessSurvey<'a> {
             let reported = world.replicated_plane.iter().flat_map(|plane| plane.outboxes[node.index()].unacked_tasks());
             reported.filter(is_assigned).for_each(|task| set_location(task, TaskLocation::Reported));
             for server in worker.servers() {
-                let location = if server.is_held {
+                let location = if server.is_suspended {
                     TaskLocation::Hung
                 } else if !server.has_pending_stop() && server.awaits_calls() {
                     TaskLocation::BehindCalls
@@ -99,9 +99,13 @@ impl<'a> LivenessSurvey<'a> {
         Self {
             world,
             locations,
-            first: first_task_id,
+            first_task_id,
             is_busy,
-            has_held_workers: world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.awaits_calls()),
+            has_held_workers: world
+                .workers
+                .iter()
+                .flat_map(|worker| worker.servers())
+                .any(|server| server.awaits_calls()),
             last_active,
             has_false_alarm,
             lost_quorum: world.lost_quorum(),
@@ -113,10 +117,10 @@ impl<'a> LivenessSurvey<'a> {
     pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         match world.ledger().get(id).map(|record| (record.status, record.node)) {
-            Some((Some(TaskStatus::Assigned), Some(node))) => self.at_worker(id, task, node),
-            Some(_) => self.at_dispatcher(id, task),
+            Some((Some(TaskStatus::Assigned), Some(node))) => self.wait_at_worker(id, task, node),
+            Some(_) => self.wait_at_dispatcher(id, task),
             None => match world.replicated_plane.as_ref().and_then(|plane| plane.gateway.waits_since(id)) {
-                Some(since) => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival))),
+                Some(since) => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival))),
                 None if world.network.cuts().is_empty() => Wait::Turn,
                 None => Wait::Due(Cause::Partition, task.arrival),
             },
@@ -138,18 +142,18 @@ impl<'a> LivenessSurvey<'a> {
     }
 
     /// Returns the wait of a task whose next step needs a log entry: blocked if the quorum is lost, or else `otherwise`.
-    /*>>wait_for_commit*/ fn for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
+    fn wait_for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
         let since = self.world.counts.can_commit.changed_at().max(task.arrival);
         self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
     }
 
     /// Returns the wait of a task behind workers that await downstream calls. A call may be in transit or backing off, so the workers count as permanently held only after a while.
-    /*>>wait_behind_calls*/ fn behind_calls(&self, since: Time) -> Wait {
-        let is_stuck = !self.is_busy && (self.world.is_quiet() || self.world.now.since(since) > SLACK);
+    fn wait_behind_calls(&self, since: Time) -> Wait {
+        let is_stuck = !self.is_busy && (self.world.can_stop() || self.world.now.since(since) > SLACK);
         if is_stuck { Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now)) } else { Wait::Turn }
     }
 
-    /*>>wait_at_dispatcher*/ fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
+    fn wait_at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
         let since = task.dispatched_at.max(task.io_until);
         let wait = if world.unmet_dependencies_in(world.ledger(), id) > 0 {
@@ -161,33 +165,35 @@ impl<'a> LivenessSurvey<'a> {
         } else if self.is_busy {
             Wait::Turn
         } else if self.has_held_workers {
-            self.behind_calls(since.max(self.last_active))
+            self.wait_behind_calls(since.max(self.last_active))
         } else {
             Wait::Dispatch(since.max(self.last_active))
         };
-        self.for_commit(task, wait)
+        self.wait_for_commit(task, wait)
     }
 
-    /*>>wait_at_worker*/ fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
+    fn wait_at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let world = self.world;
         let worker = &self.world.workers[node.index()];
         let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
-        match self.locations[(id.0 - self.first) as usize] {
-            _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
+        match self.locations[(id.0 - self.first_task_id) as usize] {
+            _ if worker.removed => self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since)),
             _ if !worker.is_healthy() && policies.detect.is_none() && policies.detector.is_none() => {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
             }
             _ if !worker.is_healthy() => {
-                self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
+                self.wait_for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
             }
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             TaskLocation::Server { advances: true } => Wait::Turn,
-            TaskLocation::BehindCalls => self.behind_calls(since),
+            TaskLocation::BehindCalls => self.wait_behind_calls(since),
             TaskLocation::Network if world.network.is_fault_free() => Wait::Turn,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
-            TaskLocation::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
-            TaskLocation::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
+            TaskLocation::Reported => {
+                self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report())))
+            }
+            TaskLocation::Nowhere => self.wait_for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
         }
     }
 
@@ -231,7 +237,7 @@ impl World {
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if self.fits_beside_containers(worker, demand) && self.is_given_capacity(node, demand) => {
+                _ if self.fits_beside_containers(worker, demand) && self.dispatcher_sees_capacity(node, demand) => {
                     return None;
                 }
                 _ => Cause::NoRoom,
@@ -241,7 +247,7 @@ impl World {
     }
 
     /// Returns whether the dispatcher sees enough free capacity for `demand` on `node`. Early binding needs the whole demand in addition to the containers, even under processor sharing.
-    /*>>dispatcher_sees_capacity*/ fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
+    fn dispatcher_sees_capacity(&self, node: NodeId, demand: &Resources) -> bool {
         let state = self.acting_dispatcher().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.active_policies.is_late_binding() || state.is_none_or(|state| state.free.fits(demand))
     }

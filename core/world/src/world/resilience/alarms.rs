@@ -1,7 +1,7 @@
 //! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long enough, and then runs its steps.
 
-use super::inputs::Action;
 use super::client_metrics::Counters;
+use super::inputs::Action;
 use super::{Timer, state};
 use crate::view::AlarmView;
 use crate::world::World;
@@ -21,7 +21,7 @@ const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS / 12;
 pub(super) struct Alarm {
     rule: Arc<AlarmRule>,
     /// The counters at the last evaluations, the newest first.
-    /*>>history*/ past: VecDeque<Counters>,
+    history: VecDeque<Counters>,
     holds_since: Option<Time>,
     pub view: AlarmView,
 }
@@ -29,22 +29,28 @@ pub(super) struct Alarm {
 impl Alarm {
     /// Returns the ratio of the increases of two counters over the last `evaluations` evaluations. `read` selects the numerator and the denominator.
     fn quotient(&self, evaluations: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
-        let [[new_numerator, new_denominator], [old_numerator, old_denominator]] = [0, evaluations.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
-        (new_denominator > old_denominator).then(|| (new_numerator - old_numerator) as f64 / (new_denominator - old_denominator) as f64)
+        let [[new_numerator, new_denominator], [old_numerator, old_denominator]] =
+            [0, evaluations.min(self.history.len() - 1)].map(|age| read(&self.history[age]));
+        (new_denominator > old_denominator)
+            .then(|| (new_numerator - old_numerator) as f64 / (new_denominator - old_denominator) as f64)
     }
 
     fn value(&self, waiting: u64, down: usize) -> Option<f64> {
-        let errors = |evaluations| self.quotient(evaluations, |counters| [counters.failed, counters.failed + counters.answered]);
+        let errors =
+            |evaluations| self.quotient(evaluations, |counters| [counters.failed, counters.failed + counters.answered]);
         match self.rule.metric {
             AlarmMetric::Waiting => Some(waiting as f64),
             AlarmMetric::WorkersDown => Some(down as f64),
             // A window that reaches back before the start would read too low.
             AlarmMetric::Goodput => Some(
-                (self.past[0].answered - self.past.get(EVALUATIONS)?.answered) as f64 / self.rule.over.as_secs_f64(),
+                (self.history[0].answered - self.history.get(EVALUATIONS)?.answered) as f64
+                    / self.rule.over.as_secs_f64(),
             ),
             AlarmMetric::ErrorRatio => errors(EVALUATIONS),
             AlarmMetric::Amplification => self.quotient(EVALUATIONS, |counters| [counters.attempts, counters.requests]),
-            AlarmMetric::Latency => Some(self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])? / 1e6),
+            AlarmMetric::Latency => {
+                Some(self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])? / 1e6)
+            }
             AlarmMetric::BurnRate => {
                 Some(errors(EVALUATIONS)?.min(errors(SHORT_WINDOW_EVALUATIONS)?) / (1.0 - self.rule.objective?))
             }
@@ -58,7 +64,7 @@ impl World {
             let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
             state!(self).alarms.push(Alarm {
                 rule: Arc::new(rule.clone()),
-                past: VecDeque::new(),
+                history: VecDeque::new(),
                 holds_since: None,
                 view,
             });
@@ -73,8 +79,8 @@ impl World {
         let now = self.now;
         let state = state!(self);
         let alarm = &mut state.alarms[usize::from(index)];
-        alarm.past.truncate(EVALUATIONS);
-        alarm.past.push_front(state.tally.counters);
+        alarm.history.truncate(EVALUATIONS);
+        alarm.history.push_front(state.tally.counters);
         let rule = Arc::clone(&alarm.rule);
         let value = alarm.value(waiting, down);
         let holds = value.is_some_and(|value| {

@@ -1,7 +1,7 @@
 //! The availability of a redundant service, as measured in a run and as predicted analytically.
 
-use super::redundancy::RedundantUnits;
 use super::client_metrics::ratio;
+use super::redundancy::RedundantUnits;
 use crate::view::{AvailabilityFigures, SpareOption};
 use crate::world::World;
 use switchyard_base::clock::Duration;
@@ -31,10 +31,14 @@ impl RedundantUnits {
                 units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
             };
             let units_in_domain: u32 = domain.units.iter().map(copies).sum();
-            let outage_probability = spares.checked_sub(units_in_domain).map_or(1.0, |spares_left| chain(spares_left).more_down_than(spares_left));
+            let outage_probability = spares
+                .checked_sub(units_in_domain)
+                .map_or(1.0, |spares_left| chain(spares_left).more_down_than(spares_left));
             let serving_unit_hit_probability = (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
             if units_in_domain > 0 {
-                availability *= (1.0 - (outage_probability * repair + serving_unit_hit_probability * takeover) / (domain.mttf + repair)).max(0.0);
+                availability *= (1.0
+                    - (outage_probability * repair + serving_unit_hit_probability * takeover) / (domain.mttf + repair))
+                    .max(0.0);
             }
         }
         1.0 - availability
@@ -55,7 +59,12 @@ impl World {
         let price = |spares| unit_price * (f64::from(units.spec.needed) + f64::from(spares) * units.spare.cost);
         let option = |spares| {
             let unavailability = units.unavailability(spares);
-            SpareOption { spares, nines: nines(unavailability), downtime: unavailability * YEAR_MINUTES, price: price(spares) }
+            SpareOption {
+                spares,
+                nines: nines(unavailability),
+                downtime: unavailability * YEAR_MINUTES,
+                price: price(spares),
+            }
         };
         let spares = count as u32 - units.spec.needed;
         AvailabilityFigures {

@@ -21,7 +21,7 @@ use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without it the loop would stop the clock.
-/*>>MIN_THINK_TIME_AFTER_FAILURE*/ const AFTER_FAILURE: Duration = Duration::from_millis(1);
+const MIN_THINK_TIME_AFTER_FAILURE: Duration = Duration::from_millis(1);
 
 /// Identifier of a client: its source and its index within that source.
 #[derive(Clone, Copy, Debug)]
@@ -58,7 +58,7 @@ pub(super) struct ClientGroup {
     /// The retry policy if it is a script. It takes precedence over `retry`.
     pub retry_script: Option<ScriptedRetry>,
     pub clients: Vec<Caller>,
-    /*>>metrics*/ pub figures: LayerFigures,
+    pub metrics: LayerFigures,
 }
 
 #[derive(Clone, Default)]
@@ -69,7 +69,7 @@ pub(super) struct Caller {
     /// Requests that a guard is holding back.
     pub held_requests: BTreeSet<RequestId>,
     /// Number of requests that the client started itself, excluding calls from upstream tiers.
-    /*>>requests_started*/ begun: u64,
+    requests_started: u64,
     pub view: ClientView,
 }
 
@@ -89,7 +89,7 @@ pub(super) enum DrawPurpose {
 
 impl DrawPurpose {
     /// Returns the random stream for this purpose in attempt number `attempt` of the request with `key`.
-    /*>>rng*/ pub fn of(self, key: u64, attempt: u32) -> Rng {
+    pub fn rng(self, key: u64, attempt: u32) -> Rng {
         Rng::at(key, [attempt.into(), self as u64])
     }
 }
@@ -122,7 +122,7 @@ impl Resilience {
     fn next_key(&mut self, client: ClientId) -> u64 {
         Rng::at(
             self.group(client).spec.seed,
-            [u64::from(client.source) << 32 | u64::from(client.number), self.caller(client).begun],
+            [u64::from(client.source) << 32 | u64::from(client.number), self.caller(client).requests_started],
         )
         .bits()
     }
@@ -130,7 +130,7 @@ impl Resilience {
     /// Returns the client that takes the next request of `source`, in round-robin order.
     pub(super) fn next_client(&self, source: u16) -> ClientId {
         let group = &self.client_groups[usize::from(source)];
-        ClientId { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
+        ClientId { source, number: (group.metrics.requests % group.clients.len() as u64) as u32 }
     }
 }
 
@@ -150,7 +150,10 @@ impl World {
                 end: source.end,
                 calls: std::mem::take(&mut graph.stages[source_index]),
                 holds_worker: source_additions.is_some_and(|source_additions| source_additions.holds_worker),
-                patience: source_additions.and_then(|source_additions| source_additions.patience.as_ref()).map(Sampler::new).transpose()?,
+                patience: source_additions
+                    .and_then(|source_additions| source_additions.patience.as_ref())
+                    .map(Sampler::new)
+                    .transpose()?,
                 depth: graph.depths[source_index],
                 nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
                 timeout: source.timeout,
@@ -159,8 +162,9 @@ impl World {
             };
             let clients = source.clients.unwrap_or(1);
             self.add_group(spec, clients);
-            (0..clients)
-                .for_each(|number| self.start_think_time(ClientId { source: source_index as u16, number }, source.start));
+            (0..clients).for_each(|number| {
+                self.start_think_time(ClientId { source: source_index as u16, number }, source.start)
+            });
         }
         self.install_clients();
         Ok(())
@@ -188,7 +192,7 @@ impl World {
             retry: Schedule::default(),
             retry_script: None,
             clients: (0..clients).map(caller).collect(),
-            figures: metrics,
+            metrics,
         });
     }
 
@@ -250,7 +254,7 @@ impl World {
         let state = state!(self);
         let client = state.next_client(source);
         let key = state.next_key(client);
-        state.caller(client).begun += 1;
+        state.caller(client).requests_started += 1;
         self.begin_request(
             RequestSpec { client, key, class, work, attributes, listed_position, parent: None, is_closed_loop: false },
             Time::NEVER,
@@ -262,10 +266,13 @@ impl World {
     /// Starts the think time of a closed-loop client.
     pub(super) fn start_think_time(&mut self, client: ClientId, from: Time) {
         let state = state!(self);
-        let min_think_time = if state.caller(client).view.gave_up { AFTER_FAILURE } else { Duration(1) };
+        let min_think_time = if state.caller(client).view.gave_up { MIN_THINK_TIME_AFTER_FAILURE } else { Duration(1) };
         let key = state.next_key(client);
         let spec = &state.group(client).spec;
-        let at = spec.think.as_ref().map(|think| from + think.sample(&mut DrawPurpose::Think.of(key, 0)).max(min_think_time));
+        let at = spec
+            .think
+            .as_ref()
+            .map(|think| from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time));
         if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
             self.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
         }
@@ -274,9 +281,9 @@ impl World {
     pub(super) fn on_think_end(&mut self, client: ClientId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let key = state.next_key(client);
-        state.caller(client).begun += 1;
+        state.caller(client).requests_started += 1;
         let group = state.group(client);
-        if group.spec.limit.is_none_or(|limit| group.figures.requests < limit) {
+        if group.spec.limit.is_none_or(|limit| group.metrics.requests < limit) {
             let spec = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(client, key) };
             self.begin_request(spec, Time::NEVER, None, sink);
         }
@@ -286,8 +293,8 @@ impl World {
         let spec = &state!(self).group(client).spec;
         let source = &self.setup.sources[usize::from(client.source)];
         let work =
-            spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.of(key, 1)));
-        let task_key = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.of(key, 0))));
+            spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
+        let task_key = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
         let attributes = TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
         RequestSpec {
             client,

@@ -105,10 +105,14 @@ impl World {
 
     /// Sets the completion timer of `task` again, if it is still waiting on a worker.
     fn wake_holder(&mut self, task: TaskId) {
-        let Some(node) = state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take()) else { return };
-        let find = |server: &Server| server.running.iter().position(|running| running.item.task == task && running.awaits_calls());
+        let Some(node) = state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take()) else {
+            return;
+        };
+        let find = |server: &Server| {
+            server.running.iter().position(|running| running.item.task == task && running.awaits_calls())
+        };
         // A server that is frozen sets all of its timers when it resumes.
-        if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_held) {
+        if let Some((id, index)) = self.find_in_servers(node, find).filter(|(id, _)| !self.workers[*id].is_suspended) {
             self.arm_run_timer(id, index);
         }
     }

@@ -65,7 +65,13 @@ impl ClientTally {
     }
 
     /// Records the end of a top-level request. `outcome` holds the work spent on its answer or the reason for its failure.
-    pub fn record_end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, event_seq: Option<Seq>) {
+    pub fn record_end(
+        &mut self,
+        now: Time,
+        latency: Duration,
+        outcome: Result<Duration, Failure>,
+        event_seq: Option<Seq>,
+    ) {
         match outcome {
             Ok(work) => {
                 self.counters.answered += 1;
@@ -122,7 +128,7 @@ impl World {
         let counted = ended + self.count_unserved(state, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
         let success = if counted == 0 && outages.stalled > 0 { 0.0 } else { 1.0 - ratio(counted - successes, counted) };
-        let layer = |&ClientGroup { figures: metrics, .. }: &ClientGroup| LayerFigures {
+        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| LayerFigures {
             amplification: ratio(metrics.attempts, metrics.requests),
             ..metrics
         };
@@ -153,7 +159,7 @@ impl World {
 
 impl Resilience {
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
-        self.group(spec.client).figures.requests += 1;
+        self.group(spec.client).metrics.requests += 1;
         self.caller(spec.client).view.open += 1;
         if spec.parent.is_none() {
             self.tally.counters.requests += 1;
@@ -162,7 +168,7 @@ impl Resilience {
     }
 
     pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
-        self.group(spec.client).figures.attempts += 1;
+        self.group(spec.client).metrics.attempts += 1;
         if spec.parent.is_none() {
             self.tally.counters.attempts += 1;
             self.tally.count(now, TrendLine::Attempts);
@@ -170,7 +176,7 @@ impl Resilience {
     }
 
     pub(super) fn count_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
-        let metrics = &mut self.group(client).figures;
+        let metrics = &mut self.group(client).metrics;
         metrics.answered += u64::from(answered);
         metrics.failed += u64::from(!answered);
         metrics.retrying -= u64::from(retrying);

@@ -1,7 +1,7 @@
 //! The active failure detector, and its metrics: its verdicts are compared with the workers' real state.
 
-use super::peers::Datagrams;
 use super::client_metrics::ratio;
+use super::peers::Datagrams;
 use super::{Timer, state};
 use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorFigures;
@@ -17,7 +17,7 @@ use switchyard_trace::trace::AnySink;
 /// Maximum number of workers whose suspicion level is plotted.
 const PLOTTED_MAX: usize = 12;
 /// Number of [`Silence`] curves kept for each plotted worker.
-/*>>SILENCES_MAX*/ const SILENCES: usize = 24;
+const SILENCES_MAX: usize = 24;
 
 /// Samples of the suspicion level between two heartbeats. They include the start, the end, and the deadline if it passed.
 pub(super) type Silence = [(Time, f32); 10];
@@ -31,26 +31,26 @@ pub(super) struct Detection {
     /// Number of half periods that have elapsed.
     half_periods: u64,
     /// Total time that nodes took part in detection, summed over nodes.
-    /*>>total_node_time*/ exposure: Duration,
+    total_node_time: Duration,
     /// Unhealthy workers, each with the time of its failure and whether a member has suspected it since.
     failed: BTreeMap<NodeId, (Time, bool)>,
     detected: u64,
     false_alarms: u64,
-    /*>>time_to_detect*/ to_detect: Mean,
-    /*>>time_to_suspect*/ to_suspect: Mean,
+    time_to_detect: Mean,
+    time_to_suspect: Mean,
     trend: TrendBuilder,
     /// Recent suspicion curves of each worker, oldest first. They are used only for display.
     pub silences: [VecDeque<Silence>; PLOTTED_MAX],
 }
 
 impl Detection {
-    /*>>metrics*/ pub fn figures(&self, now: Time) -> DetectorFigures {
+    pub fn metrics(&self, now: Time) -> DetectorFigures {
         DetectorFigures {
             detected: self.detected,
             false_alarms: self.false_alarms,
-            time_to_detect: self.to_detect.mean(),
-            time_to_suspect: self.to_suspect.mean(),
-            messages: ratio(self.messages * SECOND, self.exposure.0),
+            time_to_detect: self.time_to_detect.mean(),
+            time_to_suspect: self.time_to_suspect.mean(),
+            messages: ratio(self.messages * SECOND, self.total_node_time.0),
             trend: self.trend.until(now),
         }
     }
@@ -58,7 +58,7 @@ impl Detection {
     pub fn count_suspicion(&mut self, node: NodeId, now: Time) {
         if let Some((since, suspected @ false)) = self.failed.get_mut(&node) {
             *suspected = true;
-            self.to_suspect.record(now.since(*since));
+            self.time_to_suspect.record(now.since(*since));
         }
     }
 
@@ -82,12 +82,12 @@ impl World {
             messages: 0,
             timer: TimerId::NONE,
             half_periods: 0,
-            exposure: Duration::ZERO,
+            total_node_time: Duration::ZERO,
             failed: BTreeMap::new(),
             detected: 0,
             false_alarms: 0,
-            to_detect: Mean::default(),
-            to_suspect: Mean::default(),
+            time_to_detect: Mean::default(),
+            time_to_suspect: Mean::default(),
             trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
             silences: Default::default(),
         });
@@ -144,7 +144,7 @@ impl World {
     pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
         self.plot_suspicion(control, node);
-        self.keep_silence(control, node);
+        self.record_silence(control, node);
         let Some(member) = self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index()) else {
             return false;
         };
@@ -186,13 +186,13 @@ impl World {
         })
     }
 
-    /*>>record_silence*/ fn keep_silence(&mut self, control: ReplicaId, node: NodeId) {
+    fn record_silence(&mut self, control: ReplicaId, node: NodeId) {
         if node.index() < PLOTTED_MAX
             && let Some(silence) = self.silence(control, node)
             && let Some(detection) = &mut state!(self).detection
         {
             let silences = &mut detection.silences[node.index()];
-            if silences.len() == SILENCES {
+            if silences.len() == SILENCES_MAX {
                 silences.pop_front();
             }
             silences.push_back(silence);
@@ -202,12 +202,16 @@ impl World {
     pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
         let nodes =
             self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64 + u64::from(self.has_peers());
-        let Some(half_period) = state!(self).detection.as_ref().map(|detection| Duration(detection.detector.period.0 / 2)) else { return };
+        let Some(half_period) =
+            state!(self).detection.as_ref().map(|detection| Duration(detection.detector.period.0 / 2))
+        else {
+            return;
+        };
         let timer = self.set_timer_at(self.now + half_period, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
         detection.timer = timer;
         detection.half_periods += 1;
-        detection.exposure += Duration(half_period.0.saturating_mul(nodes));
+        detection.total_node_time += Duration(half_period.0.saturating_mul(nodes));
         let period_begins = detection.half_periods.is_multiple_of(2);
         if self.has_peers() {
             self.step_members(period_begins, sink);
@@ -232,7 +236,7 @@ impl World {
         match detection.failed.get(&node) {
             Some((since, _)) => {
                 detection.detected += 1;
-                detection.to_detect.record(self.now.since(*since));
+                detection.time_to_detect.record(self.now.since(*since));
             }
             None => detection.false_alarms += 1,
         }

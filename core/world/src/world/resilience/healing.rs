@@ -27,7 +27,7 @@ pub(super) struct Healing {
     /// Ejected workers. A worker appears once for each rule that ejected it.
     pub ejected: Vec<NodeId>,
     /// Counts of remedies, or `None` until a rule is active.
-    /*>>metrics*/ pub figures: Option<HealingFigures>,
+    pub metrics: Option<HealingFigures>,
     canary: Option<Canary>,
 }
 
@@ -60,10 +60,10 @@ impl World {
         healing.rules = self.active_policies.policies.heal.build();
         healing.canary = None;
         if !healing.rules.is_empty() {
-            healing.figures.get_or_insert_default();
+            healing.metrics.get_or_insert_default();
         }
         for node in std::mem::take(&mut healing.ejected) {
-            self.lift_bar(node);
+            self.readmit_worker(node);
         }
         self.arm_healers();
     }
@@ -113,7 +113,7 @@ impl World {
         let state = state!(self);
         let canary = state.task_flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
-            trial.balancer.of(set).finished(self.now, candidate, task, Some(took));
+            trial.balancer.for_set(set).finished(self.now, candidate, task, Some(took));
         }
         self.signal_healers(Signal::Answer { node, ok, took, canary }, cause, sink);
     }
@@ -139,7 +139,7 @@ impl World {
 
     /// Counts a remedy, and does what cannot wait for the next step.
     fn start_remedy(&mut self, remedy: Remedy, cause: Option<Seq>) {
-        let Healing { figures: metrics, ejected, canary, .. } = &mut state!(self).healing;
+        let Healing { metrics, ejected, canary, .. } = &mut state!(self).healing;
         let metrics = metrics.get_or_insert_default();
         match remedy {
             Remedy::Restart { .. } => metrics.restarts += 1,
@@ -160,7 +160,7 @@ impl World {
                 if let Some(index) = ejected.iter().position(|other| *other == node) {
                     ejected.remove(index);
                 }
-                self.lift_bar(node);
+                self.readmit_worker(node);
             }
             Remedy::Quarantine { task, .. } => {
                 metrics.quarantines += 1;
@@ -200,7 +200,7 @@ impl World {
             self.control_nodes[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
         for &task in &held[held.len().saturating_sub(max_tasks)..] {
             self.flags_mut(task).into_iter().for_each(|flags| flags.avoids = Some(node));
-            state!(self).healing.figures.get_or_insert_default().migrations += 1;
+            state!(self).healing.metrics.get_or_insert_default().migrations += 1;
             self.recall_task(task, cause, sink);
         }
     }
@@ -221,7 +221,7 @@ impl World {
     /// Returns the specification of a new worker like `node`.
     fn replacement_spec(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
-        let [cpu, memory, disk] = amounts(&worker.own_server.capacity);
+        let [cpu, memory, disk] = amounts(&worker.host_server.capacity);
         let mut labels = worker.attributes.labels.clone();
         labels.remove(HOSTNAME);
         NodeSpec {

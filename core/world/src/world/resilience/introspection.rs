@@ -25,7 +25,7 @@ pub struct Clients<'a> {
 impl<'a> Clients<'a> {
     /// Returns the source's task class.
     pub fn class(self) -> ClassId {
-        self.group.figures.class
+        self.group.metrics.class
     }
 
     /// Returns the number of clients.
@@ -60,7 +60,8 @@ impl<'a> Clients<'a> {
 
     /// Returns the number of requests that are between a failed attempt and the next.
     pub fn backing_off(self) -> usize {
-        let requests = self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
+        let requests =
+            self.state.requests.values().filter(|request| usize::from(request.spec.client.source) == self.source);
         requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
@@ -92,8 +93,9 @@ impl World {
 
     /// Returns the admitted attempts that wait for a worker, oldest first, as `(task, class, attempt number)`.
     pub fn waiting_attempts(&self) -> impl Iterator<Item = (TaskId, ClassId, u32)> {
-        let is_waiting =
-            |task| self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|task| task.running_count == 0);
+        let is_waiting = |task| {
+            self.ledger().get(task).is_some() && self.tasks.get(task).is_some_and(|task| task.running_count == 0)
+        };
         let attempts = self.resilience.iter().flat_map(|state| state.attempts.iter());
         let waiting = attempts.filter(move |(task, attempt)| attempt.stage == AttemptStage::Open && is_waiting(*task));
         waiting.map(|(task, attempt)| (task, attempt.class, attempt.number))

@@ -16,7 +16,7 @@ use switchyard_base::ids::RequestId;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Outages {
     /// The second in which `answered` and `failed` are counted.
-    /*>>current_second*/ current: u64,
+    current_second: u64,
     pub answered: u64,
     pub failed: u64,
     /// Number of open requests that are marked as stalled.
@@ -29,18 +29,18 @@ pub(super) struct Outages {
 
 impl Outages {
     fn end_of_current(&self) -> Time {
-        Time((self.current + 1).saturating_mul(SECOND))
+        Time((self.current_second + 1).saturating_mul(SECOND))
     }
 
     /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before `warm_up_end` do not add to the total.
     fn close(&mut self, seconds: u64, warm_up_end: Time) {
-        let was_down = self.current > 0 && self.healthy_since.0 == self.current * SECOND;
+        let was_down = self.current_second > 0 && self.healthy_since.0 == self.current_second * SECOND;
         let outage_continues = was_down && self.stalled > 0 && self.answered == 0;
-        let first_counted = self.current.max(warm_up_end.0.div_ceil(SECOND));
-        self.current += seconds;
+        let first_counted = self.current_second.max(warm_up_end.0.div_ceil(SECOND));
+        self.current_second += seconds;
         if outage_continues || self.failed * 10 > self.answered + self.failed {
-            self.seconds += self.current.saturating_sub(first_counted);
-            self.healthy_since = Time(self.current * SECOND);
+            self.seconds += self.current_second.saturating_sub(first_counted);
+            self.healthy_since = Time(self.current_second * SECOND);
         }
         self.answered = 0;
         self.failed = 0;
@@ -57,7 +57,7 @@ impl World {
         for id in stalled {
             state.requests.modify(id, |request| request.is_stalled = true);
         }
-        outages.first_unmarked = unmarked(state).next().map_or(state.next_request, |(id, _)| id.0);
+        outages.first_unmarked = unmarked_requests(state).next().map_or(state.next_request, |(id, _)| id.0);
         state.tally.outages = outages;
         outages.end_of_current()
     }
@@ -70,10 +70,10 @@ impl World {
             return (outages, newly_stalled);
         }
         let survey = StallSurvey::new(self, state);
-        let requests = survey.may_be_stuck().then(|| unmarked(state)).into_iter().flatten();
+        let requests = survey.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
         let mut stuck = requests.filter(|(_, request)| survey.is_stuck(request, Retries::Stuck)).peekable();
         // After 2 seconds every request is old enough to stall, so all remaining seconds have the same outcome.
-        for _ in 0..(now.0 / SECOND - outages.current).min(2) {
+        for _ in 0..(now.0 / SECOND - outages.current_second).min(2) {
             while let Some((id, request)) =
                 stuck.next_if(|(_, request)| request.began + Duration::SECOND <= outages.end_of_current())
             {
@@ -83,13 +83,13 @@ impl World {
             }
             outages.close(1, self.setup.warm_up_end);
         }
-        outages.close(now.0 / SECOND - outages.current, self.setup.warm_up_end);
+        outages.close(now.0 / SECOND - outages.current_second, self.setup.warm_up_end);
         (outages, newly_stalled)
     }
 }
 
 /// Returns the open top-level requests that are not marked as stalled, oldest first.
-/*>>unmarked_requests*/ fn unmarked(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
+fn unmarked_requests(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
     let later = state.requests.iter_from(RequestId(state.tally.outages.first_unmarked));
     later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

@@ -61,7 +61,8 @@ impl World {
 
     /// Returns the mean time until a membership protocol readmits a live worker that it has declared down.
     pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
-        let detector = self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|detection| &detection.detector);
+        let detector =
+            self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|detection| &detection.detector);
         match detector.map(|detector| (&detector.method, detector.period)) {
             Some((Method::Peers(protocol), period)) => Duration(period.0.saturating_mul(protocol.periods_to_rejoin())),
             _ => Duration(0),
@@ -137,8 +138,10 @@ impl World {
     }
 
     pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
-        let datagram = state!(self).detection.as_mut().and_then(|detection| detection.datagrams.in_flight.remove(&number));
-        let Some(Datagram { members: [sender, receiver], sites: [from, to], message: body, lost, sent }) = datagram else {
+        let datagram =
+            state!(self).detection.as_mut().and_then(|detection| detection.datagrams.in_flight.remove(&number));
+        let Some(Datagram { members: [sender, receiver], sites: [from, to], message: body, lost, sent }) = datagram
+        else {
             return;
         };
         let message = sent.unwrap_or_default();
@@ -177,7 +180,7 @@ impl World {
                 (false, true) if self.workers[node.index()].is_healthy() => Command::NodeUp { node },
                 _ => continue,
             };
-            self.propose(control, command, ProposalContext::of(cause), sink);
+            self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
     }
 }

@@ -15,7 +15,7 @@ use switchyard_scenario::{Input, REGION, Redundancy};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// The labels that name a worker's zone.
-/*>>ZONE_LABELS*/ const ZONE: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
+const ZONE_LABELS: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
 
 /// The state of one unit of a redundant service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub(super) struct RedundantUnits {
 pub(super) struct Unit {
     role: Role,
     /// The duration of the repair that the unit needs, or `None` if it has not failed.
-    /*>>repair_time*/ broken: Option<Duration>,
+    repair_time: Option<Duration>,
     rng: Rng,
 }
 
@@ -102,12 +102,14 @@ impl World {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
             Role::Idle if worker.is_healthy() => UnitState::Spare,
-            _ if units.domains.iter().any(|domain| domain.down && domain.units.contains(&node)) => UnitState::CommonCause,
+            _ if units.domains.iter().any(|domain| domain.down && domain.units.contains(&node)) => {
+                UnitState::CommonCause
+            }
             _ if units.unrepaired.contains(&node) => UnitState::AwaitsRepair,
-            _ if unit.broken.is_some() => UnitState::InRepair,
+            _ if unit.repair_time.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
         };
-        let zone = ZONE.iter().chain(&[REGION]).find_map(|label| worker.attributes.labels.get(*label));
+        let zone = ZONE_LABELS.iter().chain(&[REGION]).find_map(|label| worker.attributes.labels.get(*label));
         Some((state, zone.map(String::as_str)))
     }
 
@@ -120,7 +122,7 @@ impl World {
         let stream = |prefix, index: usize| Rng::stream(self.setup.seed, &format!("{prefix}/{index}"));
         let role = |index| if spare.serves || index < spec.needed as usize { Role::Serving } else { Role::Idle };
         let mut all: Vec<_> = (0..self.workers.len())
-            .map(|index| Unit { role: role(index), broken: None, rng: stream("unit", index) })
+            .map(|index| Unit { role: role(index), repair_time: None, rng: stream("unit", index) })
             .collect();
         let domain = |(index, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", index) };
         let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
@@ -152,7 +154,7 @@ impl World {
         let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
         let kinds: [(_, &[&str]); 3] = [
             ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
-            (micros(spec.zone_mttf), &ZONE),
+            (micros(spec.zone_mttf), &ZONE_LABELS),
             (micros(spec.region_mttf), &[REGION]),
         ];
         let mut domains = Vec::new();
@@ -176,11 +178,11 @@ impl World {
         let unit = &mut all[node.index()];
         let [next_delay, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
         let failure_probability = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
-        if unit.rng.unit() < failure_probability && unit.broken.is_none() && !is_quiescent {
-            unit.broken = Some(repair);
+        if unit.rng.unit() < failure_probability && unit.repair_time.is_none() && !is_quiescent {
+            unit.repair_time = Some(repair);
             unrepaired.push_back(node);
             self.send_crew();
-            self.switch_unit(node, None, sink);
+            self.crash_or_restart_unit(node, None, sink);
         }
         self.set_timer_at(self.now + next_delay, Timer::UnitFailure(node));
     }
@@ -191,7 +193,7 @@ impl World {
             && let Some(node) = units.unrepaired.pop_front()
         {
             units.busy_crews += 1;
-            let repair = units.all[node.index()].broken.unwrap_or_default();
+            let repair = units.all[node.index()].repair_time.unwrap_or_default();
             self.set_timer_at(self.now + repair, Timer::Repaired(node));
         }
     }
@@ -199,28 +201,29 @@ impl World {
     pub(super) fn on_repaired(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let units = self.units();
         units.busy_crews -= 1;
-        units.all[node.index()].broken = None;
+        units.all[node.index()].repair_time = None;
         self.send_crew();
-        self.switch_unit(node, None, sink);
+        self.crash_or_restart_unit(node, None, sink);
     }
 
     pub(super) fn on_domain(&mut self, index: u16, sink: &mut AnySink<'_>) {
         let units = self.units();
         let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
-        let next_delay = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
+        let next_delay =
+            exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
         let nodes = domain.units.clone();
         let down = domain.down;
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
         let cause = if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
-        nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
+        nodes.into_iter().for_each(|node| self.crash_or_restart_unit(node, cause, sink));
         self.set_timer_at(self.now + next_delay, Timer::FailureDomain(index));
     }
 
     /// Crashes the worker if it or one of its failure domains has failed, and restarts it otherwise.
-    /*>>crash_or_restart_unit*/ fn switch_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn crash_or_restart_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let units = self.units();
-        let down = units.all[node.index()].broken.is_some()
+        let down = units.all[node.index()].repair_time.is_some()
             || units.domains.iter().any(|domain| domain.down && domain.units.contains(&node));
         self.on_input(&if down { Input::Crash } else { Input::Restart }(self.node_name(node)), cause, sink);
     }
@@ -239,7 +242,7 @@ impl World {
                 units.last_failure = now;
             }
         }
-        let lost_writes = spare.lacks(units.last_failure);
+        let lost_writes = spare.data_loss(units.last_failure);
         let is_spare =
             |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy();
         for node in units.idle().filter(is_spare).take(units_needed).collect::<Vec<_>>() {
@@ -261,7 +264,7 @@ impl World {
     }
 
     fn promote(&mut self, node: NodeId, lost: Duration, cause: Option<Seq>, sink: &mut AnySink<'_>) -> Option<Seq> {
-        self.lift_bar(node);
+        self.readmit_worker(node);
         let units = self.units();
         units.all[node.index()].role = Role::Serving;
         if units.spare.serves {

@@ -88,7 +88,7 @@ pub(super) enum AttemptStage {
 
 impl Attempt {
     pub fn rng_for(&self, purpose: DrawPurpose) -> Rng {
-        purpose.of(self.key, self.number)
+        purpose.rng(self.key, self.number)
     }
 }
 
@@ -98,14 +98,20 @@ impl Resilience {
             request.retrying = true;
             let client_id = request.spec.client;
             self.caller(client_id).view.retrying += 1;
-            self.group(client_id).figures.retrying += 1;
+            self.group(client_id).metrics.retrying += 1;
         }
     }
 }
 
 impl World {
     /// Starts a request and tries its first attempt. `upstream_deadline` is the deadline propagated by the calling tier.
-    pub(super) fn begin_request(&mut self, spec: RequestSpec, upstream_deadline: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn begin_request(
+        &mut self,
+        spec: RequestSpec,
+        upstream_deadline: Time,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let state = state!(self);
         let id = RequestId(state.next_request);
         state.next_request += 1;
@@ -206,7 +212,7 @@ impl World {
         self.set_request_timer(id, hedge_delay.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
         self.open_attempt(id, cause);
         let service = state!(self).group(spec.client).spec.service.as_ref().filter(|_| call.retry);
-        let work = service.map_or(spec.work, |service| service.sample(&mut DrawPurpose::Work.of(spec.key, number)));
+        let work = service.map_or(spec.work, |service| service.sample(&mut DrawPurpose::Work.rng(spec.key, number)));
         self.submit(spec.class, work, spec.attributes, spec.listed_position, cause, sink);
     }
 
@@ -217,7 +223,8 @@ impl World {
         let client = self.active_policies.policies.client.unwrap_or_default();
         let Some(request) = state.requests.get_mut(id) else { return };
         request.live_attempts.push(task);
-        let Request { spec: RequestSpec { client: client_id, class, key, .. }, attempts: number, deadline, .. } = *request;
+        let Request { spec: RequestSpec { client: client_id, class, key, .. }, attempts: number, deadline, .. } =
+            *request;
         let load = &mut state.caller(client_id).load;
         load.in_flight += 1;
         load.unanswered += 1;
@@ -225,8 +232,8 @@ impl World {
         let timeout =
             state.group(client_id).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
         let patience = state.group(client_id).spec.patience.as_ref();
-        let patience =
-            patience.map_or(Time::NEVER, |sampler| self.now + sampler.sample(&mut DrawPurpose::Patience.of(key, number)));
+        let patience = patience
+            .map_or(Time::NEVER, |sampler| self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number)));
         let attempt = Attempt {
             request: id,
             client: client_id,
@@ -356,7 +363,7 @@ impl World {
         let turn = Turn {
             retry: request.attempts,
             previous: request.last_delay,
-            draw: DrawPurpose::Jitter.of(spec.key, request.attempts).unit(),
+            draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).unit(),
         };
         let time_left = request.deadline.since(self.now).0 as f64;
         request.last_delay = match &mut group.retry_script {
@@ -426,7 +433,9 @@ impl World {
     /// Tries a client's held requests again, oldest first, since capacity may have become free.
     fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
         let mut last_tried = None;
-        while let Some(&first) = state!(self).caller(client_id).held_requests.first().filter(|first| last_tried != Some(**first)) {
+        while let Some(&first) =
+            state!(self).caller(client_id).held_requests.first().filter(|first| last_tried != Some(**first))
+        {
             last_tried = Some(first);
             self.try_attempt(first, sink);
         }

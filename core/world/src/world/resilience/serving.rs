@@ -3,8 +3,8 @@
 //! A dropped task is marked in its [`TaskFlags`], and the dispatcher rejects it the next time it handles it. So every task ends in the ledger, and its reply follows from that record. Flags are visible everywhere at once, whereas the messages that return a task and the reply cross the network.
 
 use super::callers::DrawPurpose;
-use super::requests::{Attempt, AttemptStage};
 use super::client_metrics::TrendLine;
+use super::requests::{Attempt, AttemptStage};
 use super::{Timer, state};
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -67,7 +67,7 @@ impl World {
 
     /// Returns whether `node` is ejected, a spare, or not among the workers of the task's source.
     pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
-        let source_workers = self.own_workers(task);
+        let source_workers = self.source_workers(task);
         (!source_workers.is_empty() && !source_workers.contains(&node)) || self.is_barred(node)
     }
 
@@ -94,7 +94,7 @@ impl World {
     }
 
     /// Returns the workers that serve the task's source. An empty slice means all workers.
-    /*>>source_workers*/ pub(in crate::world) fn own_workers(&self, task: TaskId) -> &[NodeId] {
+    pub(in crate::world) fn source_workers(&self, task: TaskId) -> &[NodeId] {
         let group = self
             .resilience
             .as_ref()
@@ -104,18 +104,19 @@ impl World {
 
     /// Returns the number of tasks that wait for the servers that could run `task`.
     fn backlog(&self, task: TaskId) -> u32 {
-        self.backlog_of(self.class_of(task).unwrap_or_default(), self.own_workers(task))
+        self.backlog_of(self.class_of(task).unwrap_or_default(), self.source_workers(task))
     }
 
     /// Returns the backlog that a task of `class` finds on `workers`. An empty slice means all workers.
     pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
         let waiting =
-            |node: &NodeId| self.workers[node.index()].own_server.queue.len() + self.workers[node.index()].inbox.len();
+            |node: &NodeId| self.workers[node.index()].host_server.queue.len() + self.workers[node.index()].inbox.len();
         match workers {
             _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
             [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
             [] => {
-                let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count() + self.dispatcher().blocked.len();
+                let in_io =
+                    self.workers.iter().flat_map(|worker| worker.blocked()).count() + self.dispatcher().blocked.len();
                 (self.tally().waiting as u32).saturating_sub(in_io as u32 + self.waiting_requests(None))
             }
             nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
@@ -124,7 +125,7 @@ impl World {
 
     /// Returns a failure if no worker would accept a connection for `task`. The gateway detects this at once.
     fn connect_failure(&self, task: TaskId) -> Option<Failure> {
-        let source_workers = self.own_workers(task);
+        let source_workers = self.source_workers(task);
         let state = self.resilience.as_ref()?;
         let all = (0..if source_workers.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
         let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
@@ -215,7 +216,7 @@ impl World {
 
     /// Excludes ejected workers and spares from a dispatcher's candidates, which a new leader or a worker's return may have added again.
     #[inline(never)]
-    /*>>exclude_ejected_workers*/ pub(in crate::world) fn apply_bars(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn exclude_ejected_workers(&mut self, control: ReplicaId) {
         for node in state!(self).barred_workers() {
             if let Some(node_state) = self.control_nodes[control.index()].dispatcher.nodes.get_mut(node.index()) {
                 node_state.up = false;
@@ -224,12 +225,12 @@ impl World {
     }
 
     /// Makes a worker that was ejected or a spare available to the dispatchers again.
-    /*>>readmit_worker*/ pub(super) fn lift_bar(&mut self, node: NodeId) {
+    pub(super) fn readmit_worker(&mut self, node: NodeId) {
         self.counts.last_change_at = self.now;
         for control in &mut self.control_nodes {
             if let Some(node_state) = control.dispatcher.nodes.get_mut(node.index()) {
                 node_state.up = control.ledger.node(node).accepts();
-                control.dispatcher.note_possible_capacity();
+                control.dispatcher.mark_capacity_may_have_grown();
             }
         }
     }
@@ -326,7 +327,7 @@ impl World {
             failure = fails.then_some(Failure::Error);
             calls.restart();
         }
-        if DrawPurpose::Poison.of(attempt.key, 0).unit() < spec.poison {
+        if DrawPurpose::Poison.rng(attempt.key, 0).unit() < spec.poison {
             // Crash halfway through the task, because an immediate crash could repeat without the clock advancing.
             let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
             self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
@@ -342,8 +343,9 @@ impl World {
     }
 
     pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
-        let found = self.find_in_servers(node, |server| server.running.iter().position(|running| running.item.task == task));
-        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_held) else { return };
+        let found =
+            self.find_in_servers(node, |server| server.running.iter().position(|running| running.item.task == task));
+        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_suspended) else { return };
         let started = self.workers[id].running[index].start_event;
         let cause = self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
         self.stop_task(id, index, None, Rule::Order, ReturnReason::Dropped, cause, sink);

@@ -44,7 +44,7 @@ impl<'a> StallSurvey<'a> {
         // Each round but the last releases at least one server.
         loop {
             survey.has_working_node =
-                world.dispatcher().nodes.iter().any(|node| node.up && survey.is_working(ServerId::own(node.id)));
+                world.dispatcher().nodes.iter().any(|node| node.up && survey.is_working(ServerId::of_worker(node.id)));
             let mut still_blocked = survey.blocked_servers.clone();
             still_blocked.retain(|id| survey.holds_only_stuck_tasks(*id));
             if still_blocked.len() == survey.blocked_servers.len() {
@@ -57,9 +57,10 @@ impl<'a> StallSurvey<'a> {
     /// Returns `false` if no request can be stuck, which saves searching a long queue.
     pub fn may_be_stuck(&self) -> bool {
         let dispatcher = self.world.dispatcher();
-        let is_faulty =
-            |(worker, node): (&Worker, &NodeState)| node.active > 0 && worker.servers().any(|server| server.is_held);
-        self.state.client_groups.iter().any(|group| group.figures.retrying > 0)
+        let is_faulty = |(worker, node): (&Worker, &NodeState)| {
+            node.active > 0 && worker.servers().any(|server| server.is_suspended)
+        };
+        self.state.client_groups.iter().any(|group| group.metrics.retrying > 0)
             || self.is_control_down()
             || !(dispatcher.parked.is_empty() && self.world.network.is_fault_free())
             || !self.has_working_node
@@ -134,7 +135,7 @@ impl<'a> StallSurvey<'a> {
 
     /// Returns whether `server` is up and connected to its control node.
     fn is_reachable(&self, server: ServerId) -> bool {
-        !self.world.workers[server].is_held
+        !self.world.workers[server].is_suspended
             && !self.is_cut(Site::Worker(server.node), self.world.control_of(server.node))
     }
 
@@ -148,7 +149,7 @@ impl World {
     pub(super) fn assigned_server(&self, task: TaskId) -> Option<ServerId> {
         let node = self.ledger().get(task).filter(|record| record.status == Some(TaskStatus::Assigned))?.node?;
         let replica = self.tasks.get(task).and_then(|task| self.server_of(node, task.container?));
-        Some(replica.unwrap_or(ServerId::own(node)))
+        Some(replica.unwrap_or(ServerId::of_worker(node)))
     }
 
     /// Returns whether `task` neither runs nor does I/O.

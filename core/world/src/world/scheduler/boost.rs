@@ -95,7 +95,8 @@ impl World {
                 task.unspent_slice = item.unspent;
             }
         }
-        let is_healthy = self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
+        let is_healthy =
+            self.control_nodes[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
         self.control_nodes[control.index()].dispatcher.needs_decision |= is_healthy;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.schedule_central_boost(control);

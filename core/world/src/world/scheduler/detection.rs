@@ -35,8 +35,8 @@ impl Dispatcher {
             speed: worker.nominal_speed.0,
             price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
-            capacity: worker.own_server.capacity,
-            free: worker.own_server.capacity,
+            capacity: worker.host_server.capacity,
+            free: worker.host_server.capacity,
         };
         self.min_capacity = combine(&self.min_capacity, &state.capacity, u32::min);
         let suspected = record.down;
@@ -59,7 +59,7 @@ impl Dispatcher {
                 self.liveness.push(member);
             }
         }
-        self.note_possible_capacity();
+        self.mark_capacity_may_have_grown();
     }
 }
 
@@ -81,7 +81,7 @@ impl World {
         };
         member.last_heard = self.now;
         if member.suspected && !member.removed {
-            self.propose(control, Command::NodeUp { node }, ProposalContext::of(cause), sink);
+            self.propose(control, Command::NodeUp { node }, ProposalContext::caused_by(cause), sink);
         }
     }
 
@@ -98,7 +98,7 @@ impl World {
         let member = &mut dispatcher.liveness[node.index()];
         member.suspected = false;
         dispatcher.nodes[node.index()].up = accepts;
-        dispatcher.note_possible_capacity();
+        dispatcher.mark_capacity_may_have_grown();
         self.cancel_evictions(node);
         self.recall_orphans(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
@@ -112,7 +112,7 @@ impl World {
         }
         Some(
             self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard
-                + self.active_policies.detect_policy()?.timeout,
+                + self.active_policies.heartbeat_policy()?.timeout,
         )
     }
 
@@ -222,7 +222,7 @@ impl World {
         self.watch_node(control, node);
     }
 
-    /// Returns whether the ledger has the real state of every node, or no failure detector runs.
+    /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.
     pub(in crate::world) fn detector_is_accurate(&self) -> bool {
         let cut_off = |node| {
             self.replicated_plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)))
@@ -231,6 +231,6 @@ impl World {
             let believed = self.ledger().node(NodeId(index));
             believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(index)))
         };
-        self.active_policies.detect_policy().is_none() || (0..).zip(&self.workers).all(is_accurate)
+        self.active_policies.heartbeat_policy().is_none() || (0..).zip(&self.workers).all(is_accurate)
     }
 }

@@ -20,7 +20,7 @@ use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Context, NodeState};
 use switchyard_policies::detect::Monitor;
-use switchyard_policies::place::{Outline, PlacePolicy, Placer};
+use switchyard_policies::place::{PlacePolicy, Placer, TaskGraphInfo};
 use switchyard_policies::predict::Predictor;
 use switchyard_policies::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Policies};
@@ -109,7 +109,7 @@ impl Clone for Dispatcher {
 
 impl Dispatcher {
     /// Creates a dispatcher without nodes. `rng` holds the balancer's random streams.
-    pub fn new(policies: &Policies, graph_info: Option<Outline>, rng: BalancerRngs, queue_rng: Rng) -> Self {
+    pub fn new(policies: &Policies, graph_info: Option<TaskGraphInfo>, rng: BalancerRngs, queue_rng: Rng) -> Self {
         Self {
             placer: new_placer(&policies.place, graph_info),
             is_late_binding: policies.binding == Binding::Late,
@@ -139,7 +139,7 @@ impl Dispatcher {
         self.balancer = Balancers::new(policy);
     }
 
-    pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<Outline>) {
+    pub fn set_placer(&mut self, policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) {
         self.placer = new_placer(policy, graph_info);
         self.needs_decision = true;
     }
@@ -148,7 +148,7 @@ impl Dispatcher {
     pub fn set_queue(&mut self, policy: &QueuePolicy, queue_rng: Rng, now: Time) {
         if self.is_late_binding {
             move_queue(&mut self.central_queue, build_queue(policy, queue_rng), now);
-            self.note_possible_capacity();
+            self.mark_capacity_may_have_grown();
         }
     }
 
@@ -158,7 +158,7 @@ impl Dispatcher {
     }
 
     /// Returns the resources to reserve for `demand`. CPU is excluded under processor sharing.
-    /*>>resources_to_reserve*/ pub fn need(&self, demand: &Resources) -> Resources {
+    pub fn resources_to_reserve(&self, demand: &Resources) -> Resources {
         self.eligibility(demand).need
     }
 
@@ -207,7 +207,7 @@ impl Dispatcher {
 
     /// Restricts the eligible nodes to the one that the central queue has chosen for its first task, if any.
     #[inline]
-    /*>>restrict_to_queue_choice*/ fn narrow(&mut self) {
+    fn restrict_to_queue_choice(&mut self) {
         if let Some(chosen) = self.central_queue.place() {
             self.nodes.iter_mut().for_each(|node| node.eligible &= node.id == chosen);
         }
@@ -215,7 +215,7 @@ impl Dispatcher {
 
     /// Records that a node may have gained capacity, so that waiting work is considered again.
     #[inline]
-    pub fn note_possible_capacity(&mut self) {
+    pub fn mark_capacity_may_have_grown(&mut self) {
         self.needs_decision = true;
         self.no_capacity_for = None;
         self.orchestrator.is_due |= !self.orchestrator.unplaced.is_empty();
@@ -224,7 +224,7 @@ impl Dispatcher {
     /// Adds a task to the load of `node`. Returns the resources reserved for it.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
-        let need = self.need(&item.demand);
+        let need = self.resources_to_reserve(&item.demand);
         let state = self.nodes.load_mut(node);
         state.active += 1;
         state.backlog += item.remaining;
@@ -294,7 +294,8 @@ impl World {
         }
         // A new leader inherits the task's state from its predecessor, except for a rejection that was not recorded yet.
         if !self.dependencies.is_empty()
-            && (self.reject_if_doomed(control, task, cause, sink) || self.unmet_dependencies(control, task) > 0)
+            && (self.reject_if_dependency_rejected(control, task, cause, sink)
+                || self.unmet_dependencies(control, task) > 0)
         {
             return;
         }
@@ -379,7 +380,7 @@ impl World {
         self.predict(control, task);
         let Some(item) = self.queue_item(control, task) else { return };
         if self.resilience.is_some() {
-            self.apply_bars(control);
+            self.exclude_ejected_workers(control);
             if self.lacks_replicas(task) {
                 return self.control_nodes[control.index()].dispatcher.parked.push_back(task);
             }
@@ -393,7 +394,7 @@ impl World {
         if !has_eligible {
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
             let queues_are_full = dispatcher.queue_limit.is_some()
-                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |route| route.is_open);
+                && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |route| route.fits_without_queue_limit);
             if queues_are_full && item.attempt == 0 {
                 return self.reject(control, task, RejectReason::QueueFull, cause, sink);
             }
@@ -424,7 +425,7 @@ impl World {
         let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
         let mut cx = Context {
             now: self.now,
-            rng: rng.of(set, item.left.class()),
+            rng: rng.get_mut(set, item.left.class()),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.candidates) } else { None },
@@ -433,7 +434,7 @@ impl World {
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
         let (balancer, policy_index) = canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
-        let balancer = balancer.of(set);
+        let balancer = balancer.for_set(set);
         if policy_index == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
@@ -469,14 +470,14 @@ impl World {
         task.reserved = reserved;
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
-        let mut context = ProposalContext::of(cause);
+        let mut context = ProposalContext::caused_by(cause);
         if sink.on {
             let node_count = self.explain_nodes(control, node, &item.demand);
-            context.why = Some(DecisionReason { rule, among: node_count });
+            context.decision_reason = Some(DecisionReason { rule, among: node_count });
         }
         let command = Command::Assign { task: item.task, node };
         if self.replicated_plane.is_some() {
-            return self.add_draft(control, command, context);
+            return self.queue_proposal(control, command, context);
         }
         // An unreplicated proposal is recorded at once. Applying it here avoids looking up `item` again.
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
@@ -567,7 +568,9 @@ impl World {
         task: TaskId,
         response: Option<Duration>,
     ) {
-        let Some((backlog_work, reserved)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else { return };
+        let Some((backlog_work, reserved)) = self.tasks.get(task).map(|task| (task.backlog_work, task.reserved)) else {
+            return;
+        };
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let state = dispatcher.nodes.load_mut(node);
         state.active -= 1;
@@ -582,12 +585,12 @@ impl World {
             (set, candidate) = dispatcher.routed.choice(task, node);
             dispatcher.routed.release(task);
         }
-        dispatcher.balancer.of(set).finished(self.now, candidate, task, response);
+        dispatcher.balancer.for_set(set).finished(self.now, candidate, task, response);
         while let Some(index) = dispatcher.dispatched.iter().position(|dispatched| dispatched.item.task == task) {
             dispatcher.dispatched.remove(index);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
-        dispatcher.note_possible_capacity();
+        dispatcher.mark_capacity_may_have_grown();
         if self.batch.is_some() {
             self.remove_batch_assignment(control, task);
         }
@@ -597,7 +600,7 @@ impl World {
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let control_index = control.index();
         if self.resilience.is_some() {
-            self.apply_bars(control);
+            self.exclude_ejected_workers(control);
         }
         if self.control_nodes[control_index].dispatcher.orchestrator.is_due {
             self.orchestrate(control, sink);
@@ -648,7 +651,7 @@ impl World {
             if !dispatcher.mark_eligible(&demand) {
                 return self.preempt_for_head(control, sink);
             }
-            dispatcher.narrow();
+            dispatcher.restrict_to_queue_choice();
             let Some(item) = dispatcher.central_queue.dequeue(now) else { return };
             self.assign(control, &item, None, None, sink);
         }
@@ -668,7 +671,7 @@ impl World {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let free = dispatcher.nodes[node.index()].free;
         // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
-        if dispatcher.is_late_binding && !free.fits(&dispatcher.need(&item.demand)) {
+        if dispatcher.is_late_binding && !free.fits(&dispatcher.resources_to_reserve(&item.demand)) {
             previous_attempt.demand = Resources::default();
         }
         let reserved = dispatcher.reserve(&previous_attempt, node, self.now);
@@ -697,7 +700,7 @@ impl World {
 }
 
 /// Builds a placement policy and passes it the task dependency graph, if there is one.
-fn new_placer(policy: &PlacePolicy, graph_info: Option<Outline>) -> Box<dyn Placer> {
+fn new_placer(policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) -> Box<dyn Placer> {
     let mut placer = policy.build();
     if let Some(graph_info) = graph_info {
         placer.prepare(&graph_info);

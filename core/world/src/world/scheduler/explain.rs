@@ -45,28 +45,28 @@ pub(in crate::world) struct NodeSnapshot {
 /// The last decisions, oldest first.
 #[derive(Clone, Debug, Default)]
 pub(in crate::world) struct RecentDecisions {
-    /*>>decisions*/ kept: VecDeque<(Seq, PlacementDecision)>,
-    /*>>total_nodes*/ nodes: usize,
+    decisions: VecDeque<(Seq, PlacementDecision)>,
+    total_nodes: usize,
 }
 
 impl RecentDecisions {
-    /*>>push*/ pub fn keep(&mut self, seq: Seq, decision: PlacementDecision) {
-        self.nodes += decision.nodes();
-        self.kept.push_back((seq, decision));
-        while self.kept.len() > DECISIONS_MAX || self.nodes > NODES_MAX && self.kept.len() > 1 {
-            let Some((_, decision)) = self.kept.pop_front() else { return };
-            self.nodes -= decision.nodes();
+    pub fn push(&mut self, seq: Seq, decision: PlacementDecision) {
+        self.total_nodes += decision.node_count();
+        self.decisions.push_back((seq, decision));
+        while self.decisions.len() > DECISIONS_MAX || self.total_nodes > NODES_MAX && self.decisions.len() > 1 {
+            let Some((_, decision)) = self.decisions.pop_front() else { return };
+            self.total_nodes -= decision.node_count();
         }
     }
 
     fn get(&self, seq: Seq) -> Option<&PlacementDecision> {
-        let index = self.kept.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
-        Some(&self.kept[index].1)
+        let index = self.decisions.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
+        Some(&self.decisions[index].1)
     }
 }
 
 impl PlacementDecision {
-    /*>>node_count*/ fn nodes(&self) -> usize {
+    fn node_count(&self) -> usize {
         match self {
             Self::Container { round, .. } => round.nodes().len(),
             Self::Task(snapshot) => snapshot.nodes.len(),
@@ -89,10 +89,15 @@ impl World {
     }
 
     /// Returns the filter and score results that the kube-scheduler's rules would give if they placed `task` now. Returns `None` if the task is not in the central queue or the placement policy gives no explanations.
-    /*>>preview_placement*/ pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
+    pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
         let snapshot = self.placement_snapshot(task)?;
         let nodes: Vec<NodeId> = snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
         Some(view(self.next_seq(), self.replay(&snapshot)?, &nodes, &snapshot.profile))
+    }
+
+    /// The older name of [`Self::preview_placement`].
+    pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
+        self.preview_placement(task)
     }
 
     /// Returns whether [`World::funnel`] can explain event `seq`.
@@ -102,7 +107,7 @@ impl World {
 
     /// Returns the sequence numbers of the events that [`World::funnel`] can explain, oldest first.
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.recent_decisions.kept.iter().map(|(seq, _)| *seq)
+        self.recent_decisions.decisions.iter().map(|(seq, _)| *seq)
     }
 
     /// Repeats the decision about a task with the full kube-scheduler, to obtain its explanation.
@@ -137,7 +142,8 @@ fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> Funnel
     };
     let mut left = funnel.nodes.len() as u32;
     let stage = |filter: Filter| {
-        let rejected = funnel.nodes.iter().filter(|node| first_failed_filter(&node.outcome) == Some(filter)).count() as u32;
+        let rejected =
+            funnel.nodes.iter().filter(|node| first_failed_filter(&node.outcome) == Some(filter)).count() as u32;
         left -= rejected;
         FunnelStage { filter, out: rejected, left }
     };

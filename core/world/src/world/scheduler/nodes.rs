@@ -7,10 +7,10 @@ use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::balance::NodeState;
 
 /// Changes are listed for at most 1 in this many nodes. Beyond that, a pass over all nodes is just as cheap.
-/*>>NODES_PER_LISTED_CHANGE*/ const SPARSE: usize = 16;
+const NODES_PER_LISTED_CHANGE: usize = 16;
 
 /// Number of changes that may be listed however few nodes there are. A task that starts and one that ends make 2.
-/*>>LISTED_CHANGES_MIN*/ const LISTED_MIN: usize = 4;
+const LISTED_CHANGES_MIN: usize = 4;
 
 pub(in crate::world) const UNLIMITED: Resources = Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
 
@@ -44,28 +44,28 @@ impl Eligibility {
 
 /// The cached result of checking every node's eligibility. Invariant: it is valid for the nodes that are not listed as changed.
 #[derive(Clone, Copy)]
-/*>>EligibilityCache*/ struct Marks {
+struct EligibilityCache {
     rule: Eligibility,
     /// A lower bound on the free resources of every eligible node.
-    /*>>min_free*/ floor: Resources,
+    min_free: Resources,
     eligible: usize,
     /// Number of nodes that are not removed.
     present: usize,
 }
 
-impl Marks {
+impl EligibilityCache {
     #[inline]
     fn mark(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
-            self.floor = combine(&self.floor, &node.free, u32::min);
+            self.min_free = combine(&self.min_free, &node.free, u32::min);
             self.eligible += 1;
         }
     }
 
     /// Returns whether `rule` is known to admit the same nodes as the cached rule.
-    /*>>is_valid_for*/ fn hold_for(&self, rule: &Eligibility) -> bool {
-        let is_between = rule.need.fits(&self.rule.need) && self.floor.fits(&rule.need);
+    fn is_valid_for(&self, rule: &Eligibility) -> bool {
+        let is_between = rule.need.fits(&self.rule.need) && self.min_free.fits(&rule.need);
         is_between && *rule == Eligibility { need: rule.need, ..self.rule }
     }
 }
@@ -74,11 +74,11 @@ impl Marks {
 pub(in crate::world) struct NodeTable {
     /// The state of each node, indexed by node ID.
     states: Vec<NodeState>,
-    /*>>cache*/ marks: Option<Marks>,
+    cache: Option<EligibilityCache>,
     /// The nodes whose load changed since the balancer last chose.
     changed: Vec<NodeId>,
     /// Whether `changed` covers every change since the balancer last chose.
-    /*>>is_change_list_complete*/ is_listed: bool,
+    is_change_list_complete: bool,
 }
 
 impl Deref for NodeTable {
@@ -100,15 +100,17 @@ impl NodeTable {
     /// Discards the cache and the list of changes, so that every node counts as changed.
     #[inline]
     pub fn forget_changes(&mut self) {
-        self.marks = None;
-        self.is_listed = false;
+        self.cache = None;
+        self.is_change_list_complete = false;
         self.changed.clear();
     }
 
     /// Returns `node` for updating its load, and records it as changed.
     #[inline]
     pub fn load_mut(&mut self, node: NodeId) -> &mut NodeState {
-        if self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
+        if self.cache.is_some()
+            && self.changed.len() < LISTED_CHANGES_MIN.max(self.states.len() / NODES_PER_LISTED_CHANGE)
+        {
             self.changed.push(node)
         } else {
             self.forget_changes()
@@ -119,7 +121,7 @@ impl NodeTable {
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
     #[inline]
     pub fn mark(&mut self, rule: Eligibility) -> bool {
-        if self.states.len() >= SPARSE {
+        if self.states.len() >= NODES_PER_LISTED_CHANGE {
             return self.mark_many(rule);
         }
         self.states.iter_mut().fold(false, |any, node| {
@@ -130,18 +132,18 @@ impl NodeTable {
 
     #[inline(never)]
     fn mark_many(&mut self, rule: Eligibility) -> bool {
-        if let Some(cache) = &mut self.marks {
+        if let Some(cache) = &mut self.cache {
             for node in &self.changed {
                 let node = &mut self.states[node.index()];
                 cache.eligible -= usize::from(node.eligible);
                 cache.mark(node);
             }
-            if cache.hold_for(&rule) {
+            if cache.is_valid_for(&rule) {
                 return cache.eligible > 0;
             }
         }
         self.forget_changes();
-        let cache = self.marks.insert(Marks { rule, floor: UNLIMITED, eligible: 0, present: 0 });
+        let cache = self.cache.insert(EligibilityCache { rule, min_free: UNLIMITED, eligible: 0, present: 0 });
         for node in &mut self.states {
             cache.mark(node);
             cache.present += usize::from(!node.removed);
@@ -152,17 +154,17 @@ impl NodeTable {
     /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its last call.
     #[inline]
     pub fn show_to_balancer<T>(&mut self, pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T) -> T {
-        let picked = pick(&self.states, self.is_listed.then_some(&self.changed));
+        let picked = pick(&self.states, self.is_change_list_complete.then_some(&self.changed));
         self.changed.clear();
-        self.is_listed = self.marks.is_some();
+        self.is_change_list_complete = self.cache.is_some();
         picked
     }
 
     /// Returns the number of nodes that are not removed, and an upper bound on how many of those are ineligible.
     #[inline]
     pub fn eligibility_counts(&self) -> [usize; 2] {
-        match self.marks {
-            Some(Marks { present, eligible, .. }) => [present, present - eligible],
+        match self.cache {
+            Some(EligibilityCache { present, eligible, .. }) => [present, present - eligible],
             None => self
                 .states
                 .iter()

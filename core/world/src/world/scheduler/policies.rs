@@ -59,7 +59,7 @@ impl ActivePolicies {
         Some(self.discipline.context_switch()).filter(|cost| !cost.is_zero()).unwrap_or(self.default_switch)
     }
 
-    pub fn detect_policy(&self) -> Option<&Detect> {
+    pub fn heartbeat_policy(&self) -> Option<&Detect> {
         self.policies.detect.as_ref()
     }
 

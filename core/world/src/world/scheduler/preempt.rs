@@ -61,7 +61,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let orphans: Vec<_> = self.control_nodes[control.index()].ledger.strays(node).collect();
+        let orphans: Vec<_> = self.control_nodes[control.index()].ledger.orphans(node).collect();
         for (task, attempt) in orphans {
             self.recall(control, node, task, attempt, cause, sink);
         }
@@ -84,8 +84,10 @@ impl World {
 impl ControlNode {
     /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None` until its assignment is recorded, since a recall sent before the order would find nothing. The dispatcher then tries again when the next assignment is recorded.
     pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
-        let record =
-            self.ledger.get(task).filter(|record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node));
+        let record = self
+            .ledger
+            .get(task)
+            .filter(|record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node));
         self.dispatcher.awaits_record |= record.is_none();
         record.map(|record| record.attempt)
     }

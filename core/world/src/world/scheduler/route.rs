@@ -36,25 +36,25 @@ pub(in crate::world) struct Route {
     pub candidates: Vec<NodeState>,
     pub hosts: Vec<Host>,
     /// Whether some candidate would be eligible if there were no queue limit.
-    /*>>fits_without_queue_limit*/ pub is_open: bool,
+    pub fits_without_queue_limit: bool,
     /// The candidates that were filled in from the dispatcher's nodes; empty for all. The others count as removed.
     tier: Vec<NodeId>,
 }
 
 impl Route {
     fn new((candidates, hosts): (Vec<NodeState>, Vec<Host>)) -> Box<Self> {
-        Box::new(Self { candidate_set: 0, candidates, hosts, is_open: false, tier: Vec::new() })
+        Box::new(Self { candidate_set: 0, candidates, hosts, fits_without_queue_limit: false, tier: Vec::new() })
     }
 
     /// Returns the nodes of the eligible candidates.
     pub fn eligible_nodes(&self) -> impl Iterator<Item = NodeId> {
-        let eligible = members(&self.tier, self.candidates.len()).filter(|index| self.candidates[*index].eligible);
+        let eligible = tier_indices(&self.tier, self.candidates.len()).filter(|index| self.candidates[*index].eligible);
         eligible.map(|index| self.hosts[index].0)
     }
 }
 
 /// Returns the indices of `tier` in a table of `count` candidates, or all indices if `tier` is empty. A new worker is in its tier at once, but in the table only when its join is committed.
-/*>>tier_indices*/ fn members(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
+fn tier_indices(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
     let in_table = tier.iter().map(|node| node.index()).filter(move |index| *index < count);
     in_table.chain(0..if tier.is_empty() { count } else { 0 })
 }
@@ -67,7 +67,10 @@ pub(in crate::world) struct Balancers {
 
 impl Clone for Balancers {
     fn clone(&self) -> Self {
-        Self { policy: self.policy.clone(), by_set: self.by_set.iter().map(|balancer| balancer.boxed_clone()).collect() }
+        Self {
+            policy: self.policy.clone(),
+            by_set: self.by_set.iter().map(|balancer| balancer.boxed_clone()).collect(),
+        }
     }
 }
 
@@ -77,7 +80,7 @@ impl Balancers {
     }
 
     #[inline]
-    /*>>for_set*/ pub fn of(&mut self, set: usize) -> &mut dyn Balancer {
+    pub fn for_set(&mut self, set: usize) -> &mut dyn Balancer {
         if set >= self.by_set.len() {
             self.grow(set);
         }
@@ -105,7 +108,7 @@ impl BalancerRngs {
     }
 
     #[inline]
-    /*>>get_mut*/ pub fn of(&mut self, set: usize, class: ClassId) -> &mut Rng {
+    pub fn get_mut(&mut self, set: usize, class: ClassId) -> &mut Rng {
         let stream_index = class.index().checked_sub(1).filter(|_| set > 0);
         stream_index.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
     }
@@ -144,8 +147,8 @@ impl RoutedTasks {
         self.tasks.insert(item.task, Booking { set: route.candidate_set, candidate, host, work: item.remaining });
         if host.1.is_some() {
             let (count, total_work) = self.loads.entry(host).or_default();
-*count += 1;
-*total_work += item.remaining;
+            *count += 1;
+            *total_work += item.remaining;
         }
     }
 
@@ -174,11 +177,13 @@ impl World {
         let spare = self.spare_route.take();
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         let endpoints = self.endpoints_for(item.task);
-        let tier = self.own_workers(item.task);
+        let tier = self.source_workers(item.task);
         let holders = self.readable_replicas(control, item.task);
         let is_unrestricted =
             endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
-        if is_unrestricted && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {
+        if is_unrestricted
+            && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand)))
+        {
             return None;
         }
         let mut route = match endpoints {
@@ -190,14 +195,15 @@ impl World {
         let mut is_narrowed = false;
         let mut fits_without_queue_limit = false;
         let Route { candidates, hosts, tier: filled, .. } = &mut *route;
-        for index in members(filled, candidates.len()) {
+        for index in tier_indices(filled, candidates.len()) {
             let candidate = &mut candidates[index];
             let (node, _) = &hosts[index];
             if !tier.is_empty() && tier.binary_search(node).is_err() {
                 candidate.removed = true;
                 candidate.up = false;
             }
-            let is_suitable = candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|holders| holders.contains(node));
+            let is_suitable =
+                candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|holders| holders.contains(node));
             suitable.extend((is_suitable && !candidate.removed).then_some(*node));
             is_narrowed |= !is_suitable && !candidate.removed;
             fits_without_queue_limit |= is_suitable && Eligibility { limit: None, ..rule }.admits(candidate);
@@ -207,9 +213,12 @@ impl World {
             suitable.clear();
         }
         let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
-        route.candidate_set =
-            self.intern_candidate_set(CandidateSet { service: endpoints.map(|endpoints| endpoints.service), tier, suitable });
-        route.is_open = fits_without_queue_limit;
+        route.candidate_set = self.intern_candidate_set(CandidateSet {
+            service: endpoints.map(|endpoints| endpoints.service),
+            tier,
+            suitable,
+        });
+        route.fits_without_queue_limit = fits_without_queue_limit;
         Some(route)
     }
 
@@ -219,17 +228,18 @@ impl World {
     fn node_route(&self, control: ReplicaId, tier: &[NodeId], spare: Option<Box<Route>>) -> Box<Route> {
         let Dispatcher { nodes, routed, .. } = &self.control_nodes[control.index()].dispatcher;
         let fresh = || Route::new((nodes.to_vec(), nodes.iter().map(|node| (node.id, None)).collect()));
-        let mut route = spare.filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len()).unwrap_or_else(fresh);
+        let mut route =
+            spare.filter(|route| !tier.is_empty() && route.candidates.len() == nodes.len()).unwrap_or_else(fresh);
         if !tier.is_empty() {
             let Route { candidates, tier: filled, .. } = &mut *route;
-            for index in members(filled, candidates.len()) {
+            for index in tier_indices(filled, candidates.len()) {
                 let absent = &mut candidates[index];
                 absent.removed = true;
                 absent.up = false;
                 absent.eligible = false;
             }
             tier.clone_into(filled);
-            members(filled, nodes.len()).for_each(|index| candidates[index].clone_from(&nodes[index]));
+            tier_indices(filled, nodes.len()).for_each(|index| candidates[index].clone_from(&nodes[index]));
         }
         for ((node, _), (count, work)) in &routed.loads {
             let node = &mut route.candidates[node.index()];

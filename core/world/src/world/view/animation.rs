@@ -14,7 +14,7 @@ impl World {
     /// Returns all messages in flight. The order is unspecified, but messages keep their relative order while they are in flight.
     pub fn messages(&self) -> impl Iterator<Item = MessageView> {
         let on_the_wire = self.network.in_flight().filter(|flight| !flight.awaits_resend);
-        on_the_wire.map(|flight| self.message_view(flight)).chain(self.packet_views())
+        on_the_wire.map(|flight| self.message_view(flight)).chain(self.consensus_message_views())
     }
 
     /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running on `node`.
@@ -53,7 +53,8 @@ impl World {
     fn message_view(&self, flight: &InFlight) -> MessageView {
         let envelope = &flight.envelope;
         let dead = self.network.is_dead(envelope.from, envelope.to);
-        let lost = flight.losses_left > 0 || flight.drop_reason.is_some() || dead || !self.is_reachable(envelope.to);
+        let lost =
+            flight.drops_before_delivery > 0 || flight.drop_reason.is_some() || dead || !self.is_reachable(envelope.to);
         let task = envelope.body.task();
         MessageView {
             id: envelope.cause.unwrap_or_default(),

@@ -51,7 +51,7 @@ impl World {
     }
 
     pub(in crate::world) fn service_views(&self) -> Vec<ServiceView> {
-        let census = ContainerCensus::of(self.ledger().containers(), &self.setup.services);
+        let census = ContainerCensus::new(self.ledger().containers(), &self.setup.services);
         let count = |index: usize, predicate: fn(&ContainerRecord) -> bool| census.count(index, predicate);
         let view = |index: usize| {
             let setup = &self.setup.services[index];
@@ -89,8 +89,9 @@ impl World {
 
     pub(in crate::world) fn container_tally(&self) -> ContainerTally {
         let containers = self.ledger().containers();
-        let count =
-            |predicate: fn(&ContainerRecord) -> bool| containers.iter().filter(|(_, record)| predicate(record)).count() as u64;
+        let count = |predicate: fn(&ContainerRecord) -> bool| {
+            containers.iter().filter(|(_, record)| predicate(record)).count() as u64
+        };
         ContainerTally {
             desired: containers.services().iter().map(|service| u64::from(service.replicas)).sum(),
             present: count(|_| true),

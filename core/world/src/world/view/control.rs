@@ -83,7 +83,7 @@ impl World {
     }
 
     /// Returns the messages in flight between control nodes, except those for reads.
-    pub(in crate::world) fn packet_views(&self) -> impl Iterator<Item = MessageView> {
+    pub(in crate::world) fn consensus_message_views(&self) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
             let from = Site::Control(packet.from);
             let to = Site::Control(packet.to);
@@ -149,8 +149,12 @@ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryVie
             Command::Submit { task, .. } => view_with_task(EntryKind::Submit, task),
             Command::Reject { task } => view_with_task(EntryKind::Reject, task),
             Command::Assign { task, node } => EntryView { node: Some(node), ..view_with_task(EntryKind::Assign, task) },
-            Command::Finish { task, node, .. } => EntryView { node: Some(node), ..view_with_task(EntryKind::Finish, task) },
-            Command::Return { task, node, .. } => EntryView { node: Some(node), ..view_with_task(EntryKind::Return, task) },
+            Command::Finish { task, node, .. } => {
+                EntryView { node: Some(node), ..view_with_task(EntryKind::Finish, task) }
+            }
+            Command::Return { task, node, .. } => {
+                EntryView { node: Some(node), ..view_with_task(EntryKind::Return, task) }
+            }
             Command::Requeue { task, .. } => view_with_task(EntryKind::Requeue, task),
             Command::Join { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::Join) },
             Command::NodeDown { node, .. } => EntryView { node: Some(node), ..view_of(EntryKind::NodeDown) },

@@ -1,6 +1,6 @@
 //! The world's answers to predicates. They are queried after every event, so a view is built only when needed.
 
-use crate::expect::sampled_figure;
+use crate::expect::sampled_metric;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
@@ -28,13 +28,15 @@ impl Facts for World {
             NodeGroup::Workers => {
                 let is_match = |(index, worker): &(u16, &Worker)| match state {
                     None => !worker.removed,
-                    Some(state) => is_true(self.worker_is(*index, worker, state)),
+                    Some(state) => is_true(self.is_worker_in_state(*index, worker, state)),
                 };
                 (0..).zip(&self.workers).filter(is_match).count()
             }
             NodeGroup::Control => {
                 let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_deref());
-                replicas.filter(|replica| state.is_none_or(|state| is_true(control_is(replica, state)))).count()
+                replicas
+                    .filter(|replica| state.is_none_or(|state| is_true(is_replica_in_state(replica, state))))
+                    .count()
             }
         };
         count as u64
@@ -42,8 +44,8 @@ impl Facts for World {
 
     fn node(&self, name: &str, state: NodeState) -> Option<bool> {
         match self.worker_named(name) {
-            Some((index, worker)) => self.worker_is(index, worker, state),
-            None => control_is(self.control_named(name)?, state),
+            Some((index, worker)) => self.is_worker_in_state(index, worker, state),
+            None => is_replica_in_state(self.control_named(name)?, state),
         }
     }
 
@@ -101,7 +103,7 @@ impl Facts for World {
                 self.mean_replicas(service)
             }
             _ if let Some(value) = self.statistic(name) => value,
-            name => sampled_figure(&self.view(), name),
+            name => sampled_metric(&self.view(), name),
         }
     }
 }
@@ -146,7 +148,7 @@ impl World {
         }
     }
 
-    /*>>is_worker_in_state*/ fn worker_is(&self, index: u16, worker: &Worker, state: NodeState) -> Option<bool> {
+    fn is_worker_in_state(&self, index: u16, worker: &Worker, state: NodeState) -> Option<bool> {
         let record = || self.ledger().node(NodeId(index));
         Some(match state {
             NodeState::Up => worker.is_healthy(),
@@ -163,7 +165,7 @@ impl World {
     }
 }
 
-/*>>is_replica_in_state*/ fn control_is(replica: &Replica, state: NodeState) -> Option<bool> {
+fn is_replica_in_state(replica: &Replica, state: NodeState) -> Option<bool> {
     let role = replica.process.as_ref().map(|process| process.status().role);
     Some(match state {
         NodeState::Up => replica.is_healthy(),

@@ -24,10 +24,10 @@ impl World {
             until: self.setup.until,
             over: self.is_over(),
             binding: self.active_policies.policies.binding,
-            queue_policy: PolicyView::of(&self.active_policies.policies.queue),
-            balance_policy: PolicyView::of(&self.active_policies.policies.balance),
-            place_policy: PolicyView::of(&self.active_policies.policies.place),
-            predict_policy: PolicyView::of(&self.active_policies.policies.predict),
+            queue_policy: PolicyView::from_policy(&self.active_policies.policies.queue),
+            balance_policy: PolicyView::from_policy(&self.active_policies.policies.balance),
+            place_policy: PolicyView::from_policy(&self.active_policies.policies.place),
+            predict_policy: PolicyView::from_policy(&self.active_policies.policies.predict),
             classes: self.class_views(),
             control: self.control_views(),
             broken: self.violation,
@@ -50,7 +50,7 @@ impl World {
 
     /// Returns whether nothing is left to happen before the end of the run.
     pub fn is_over(&self) -> bool {
-        self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.is_quiet())
+        self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.can_stop())
     }
 
     /// Returns the task counts by state and outcome.
@@ -107,7 +107,7 @@ impl World {
                 .replicated_plane
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
-                .map(|probe| probe.figures(self.now, self.setup.until, self.violation.is_some())),
+                .map(|probe| probe.metrics(self.now, self.setup.until, self.violation.is_some())),
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             batch: self.batch.as_ref().map(|_| self.batch_view()),
@@ -206,7 +206,7 @@ impl World {
         let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
         Some(TaskDetail {
             task: self.task_view(&item)?,
-            key: (task.attributes.key != TaskKey::Own).then(|| self.keys.key(id, task.attributes.key).to_string()),
+            key: (task.attributes.key != TaskKey::Unique).then(|| self.keys.key(id, task.attributes.key).to_string()),
             status,
             node: record.and_then(|record| record.node),
             first_run: task.first_run,
@@ -242,7 +242,9 @@ impl World {
             .map(|(index, (name, stats))| ClassView {
                 id: ClassId(index as u16),
                 name: name.clone(),
-                metrics: stats.summary_with(overdue.iter().filter(|(class, _)| class.index() == index).map(|(_, lateness)| *lateness)),
+                metrics: stats.summary_with(
+                    overdue.iter().filter(|(class, _)| class.index() == index).map(|(_, lateness)| *lateness),
+                ),
             })
             .collect()
     }
@@ -291,10 +293,10 @@ impl World {
         let running = worker.current_items(self.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
-        let mut used = worker.own_server.capacity;
-        used.take(&worker.own_server.free);
-        used.cpu = worker.own_server.cpu_in_use() + worker.own_server.reserved_busy;
-        let mut queue = self.queue_view(&*worker.own_server.queue);
+        let mut used = worker.host_server.capacity;
+        used.take(&worker.host_server.free);
+        used.cpu = worker.host_server.cpu_in_use() + worker.host_server.reserved_busy;
+        let mut queue = self.queue_view(&*worker.host_server.queue);
         for replica in &worker.replicas {
             let free_slots = SHOWN - queue.tasks.len();
             queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
@@ -341,7 +343,7 @@ impl World {
             part: worker.servers().map(|server| server.speed_fraction()).fold(1.0, f64::min),
             weight: worker.weight,
             price: worker.price,
-            capacity: amounts(&worker.own_server.capacity),
+            capacity: amounts(&worker.host_server.capacity),
             used: amounts(&used),
             running,
             queue,

@@ -154,8 +154,8 @@ impl World {
         hosted.run.serves_at = now;
         hosted.run.pass_checks();
         let worker = &mut self.workers[node.index()];
-        worker.own_server.accrue_busy_time(now);
-        worker.own_server.free.take(&demand);
+        worker.host_server.accrue_busy_time(now);
+        worker.host_server.free.take(&demand);
         if !worker.agent.images.iter().any(|(cached, _)| *cached == image) {
             worker.agent.images.push((image, now));
         }
@@ -172,13 +172,13 @@ impl World {
             let demand = self.service_demand(hosted.service);
             let now = self.now;
             let worker = &mut self.workers[node.index()];
-            if !worker.own_server.free.fits(&demand) {
+            if !worker.host_server.free.fits(&demand) {
                 return true;
             }
-            worker.own_server.accrue_busy_time(now);
-            worker.own_server.free.take(&demand);
+            worker.host_server.accrue_busy_time(now);
+            worker.host_server.free.take(&demand);
             worker.must_recheck_fit = true;
-            self.arm_shared(ServerId::own(node));
+            self.arm_shared(ServerId::of_worker(node));
             self.pull(node, id, sink);
         }
     }
@@ -288,9 +288,9 @@ impl World {
             let now = self.now;
             let demand = self.service_demand(service);
             let worker = &mut self.workers[node.index()];
-            worker.own_server.accrue_busy_time(now);
-            worker.own_server.free.give(&demand);
-            self.arm_shared(ServerId::own(node));
+            worker.host_server.accrue_busy_time(now);
+            worker.host_server.free.give(&demand);
+            self.arm_shared(ServerId::of_worker(node));
             self.request_scheduling(node);
         }
         self.report_state(node, container, status, cause, sink);
@@ -353,9 +353,9 @@ impl World {
         let worker = &mut self.workers[node.index()];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Terminated) {
-            worker.own_server.accrue_busy_time(now);
-            worker.own_server.free.give(&demand);
-            self.arm_shared(ServerId::own(node));
+            worker.host_server.accrue_busy_time(now);
+            worker.host_server.free.give(&demand);
+            self.arm_shared(ServerId::of_worker(node));
         }
     }
 }

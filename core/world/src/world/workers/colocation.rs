@@ -29,13 +29,13 @@ impl World {
     /// Returns whether `demand` fits on `worker` once its other tasks, and the containers that were ordered to stop, have ended.
     #[inline(never)]
     pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
-        let mut available = worker.own_server.capacity;
+        let mut available = worker.host_server.capacity;
         for hosted in &worker.agent.hosted {
             if !matches!(hosted.phase, Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated) {
                 available.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        available.fits(&worker.own_server.effective_demand(demand)) && (available.cpu > 0 || demand.cpu == 0)
+        available.fits(&worker.host_server.effective_demand(demand)) && (available.cpu > 0 || demand.cpu == 0)
     }
 
     /// Makes the worker run [`Self::recheck_fit`] in its next scheduling pass.
@@ -53,8 +53,8 @@ impl World {
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Under processor sharing, a container may take the last free CPU from running tasks.
         let mut not_fitting: Vec<_> =
-            worker.own_server.running.iter().map(|running| running.item).filter(|item| !fits(item)).collect();
-        worker.own_server.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
+            worker.host_server.running.iter().map(|running| running.item).filter(|item| !fits(item)).collect();
+        worker.host_server.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
             self.request_scheduling(node);

@@ -20,11 +20,11 @@ impl World {
         worker.replicas.clear();
         worker.inbox.clear();
         worker.refused_requests.clear();
-        let server = &mut worker.own_server;
+        let server = &mut worker.host_server;
         server.free = server.capacity;
         server.reserved_busy = 0;
         server.last_task = None;
-        server.is_held = true;
+        server.is_suspended = true;
         if let Some(plane) = &mut self.replicated_plane {
             plane.outboxes[node.index()].clear_volatile();
         }
@@ -47,12 +47,12 @@ impl World {
 
     pub(in crate::world) fn hold_server(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
-        if server.is_held {
+        if server.is_suspended {
             return;
         }
         server.accrue_busy_time(self.now);
         server.account_progress(self.now);
-        server.is_held = true;
+        server.is_suspended = true;
         for running in &server.running {
             self.event_queue.cancel(running.timer);
         }
@@ -69,7 +69,7 @@ impl World {
         let speed = throttled_speed(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.cpu_share));
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
-        server.is_held = false;
+        server.is_suspended = false;
         server.speed = speed;
         for index in 0..server.running.len() {
             let running = &mut self.workers[id].running[index];

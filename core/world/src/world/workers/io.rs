@@ -54,7 +54,7 @@ impl IoPlan {
     }
 
     /// Returns the duration and the device of the I/O that begins after `done` work, if any.
-    /*>>burst_at*/ fn at(self, setup: &Setup, done: Duration) -> Option<(Duration, &str)> {
+    fn burst_at(self, setup: &Setup, done: Duration) -> Option<(Duration, &str)> {
         match self {
             Self::Never => None,
             Self::Periodic(io) => Some((io.length, "")),
@@ -74,11 +74,11 @@ fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
 impl World {
     /// Returns whether a task with `left` work remaining is at a listed I/O burst that precedes or follows all of its work.
     #[inline]
-    /*>>has_leading_or_trailing_io*/ pub(in crate::world) fn has_outer_io(&self, item: &Item, left: Duration) -> bool {
+    pub(in crate::world) fn has_leading_or_trailing_io(&self, item: &Item, left: Duration) -> bool {
         let is_listed = |task: &&Task| matches!(task.attributes.io, IoPlan::Bursts(_));
         let task = (!self.setup.bursts.is_empty()).then(|| self.tasks.get(item.task).filter(is_listed)).flatten();
         let task = task.filter(|task| left.is_zero() || left == task.work);
-        task.is_some_and(|task| task.attributes.io.at(&self.setup, task.work.saturating_sub(left)).is_some())
+        task.is_some_and(|task| task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(left)).is_some())
     }
 
     /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
@@ -113,7 +113,7 @@ impl World {
 
     /// Reserves the device for the I/O that a task requests now. Returns the time at which the I/O ends.
     fn reserve_io(&mut self, item: &Item) -> Time {
-        let burst = |task: &Task| task.attributes.io.at(&self.setup, task.work.saturating_sub(item.left.get()));
+        let burst = |task: &Task| task.attributes.io.burst_at(&self.setup, task.work.saturating_sub(item.left.get()));
         let (length, device) = self.tasks.get(item.task).and_then(burst).unwrap_or_default();
         if device.is_empty() {
             return self.now + length;
@@ -172,7 +172,7 @@ impl World {
             return;
         };
         let left = self.workers[id].blocked[index].item.left.get();
-        if left.is_zero() && self.workers[id].is_held {
+        if left.is_zero() && self.workers[id].is_suspended {
             return self.event_queue.push(now + FROZEN_RETRY_DELAY, Rank::Unblock, Timer::Unblock { node, task });
         }
         let BlockedTask { item, cause, .. } = self.workers[id].blocked.swap_remove(index);

@@ -41,7 +41,7 @@ fn key(running: &Running) -> RunKey {
 
 /// Returns the value of [`SharingState::served`] at which a task ends or blocks for I/O.
 fn stop_point(running: &Running) -> u128 {
-    running.service_goal.saturating_sub(to_fixed_point(running.io_at))
+    running.service_goal.saturating_sub(to_fixed_point(running.left_at_io))
 }
 
 /// Converts `work` to the unit of [`SharingState::served`].
@@ -67,7 +67,7 @@ impl Server {
     pub fn has_pending_stop(&self) -> bool {
         let shared = self.processor_share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
-        !self.is_held && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
+        !self.is_suspended && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
     }
 
     /// Returns the total CPU demand under processor sharing, in thousandths of a processor.
@@ -102,7 +102,7 @@ impl Server {
     }
 
     fn served(&self, share: &SharingState, now: Time) -> u128 {
-        if self.is_held {
+        if self.is_suspended {
             return share.served;
         }
         let (numerator, denominator) = self.speed_ratio();
@@ -121,7 +121,7 @@ impl Server {
     pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
         // Clamp, because the goal of a task that is still fetching its input exceeds its remaining work.
-        Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.io_at, running.item.left.get())
+        Duration(left.div_ceil(1 << FRACTION_BITS) as u64).clamp(running.left_at_io, running.item.left.get())
     }
 
     /// Brings [`SharingState::served`] up to `now`. Call it before anything changes the rate of service.
@@ -183,9 +183,9 @@ impl Server {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop_point(&running), key(&running)));
             share.positions.remove(&key(&running));
-            share
-                .positions
-                .extend(self.running.get(index).filter(|running| running.is_sharing()).map(|moved| (key(moved), index)));
+            share.positions.extend(
+                self.running.get(index).filter(|running| running.is_sharing()).map(|moved| (key(moved), index)),
+            );
         }
         let (new_numerator, new_denominator) = self.speed_ratio();
         if let Some(share) = self.processor_share.as_mut().filter(|_| running.is_sharing()) {
@@ -224,7 +224,7 @@ impl World {
     fn arm_next_stop(&mut self, id: ServerId) {
         let now = self.now;
         let server = &mut self.workers[id];
-        let next = server.next_stop(now).filter(|_| !server.is_held);
+        let next = server.next_stop(now).filter(|_| !server.is_suspended);
         let Some(share) = &mut server.processor_share else { return };
         self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         if let Some(((task, attempt), time)) = next {

@@ -71,18 +71,19 @@ impl World {
         let chosen = self.tasks.get(task)?.container;
         let worker = &self.workers[node.index()];
         let service = endpoints.service;
-        let serving = worker.agent.hosted.iter().filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
+        let serving =
+            worker.agent.hosted.iter().filter(|hosted| hosted.service == service && hosted.is_listening(self.now));
         let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
         if let Some(id) = self.server_of(node, hosted.id) {
             return Some(id);
         }
         let vacant = worker.replicas.iter().position(|replica| !replica.is_open() && !replica.server.has_tasks());
         let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
-        let capacity = endpoints.capacity_on(&worker.own_server.capacity);
+        let capacity = endpoints.capacity_on(&worker.host_server.capacity);
         let mut server =
             Server::new(capacity, worker.speed, self.local_queue(id, worker.boot_count, worker.queue_stream), self.now);
         server.set_sharing(self.active_policies.discipline.shares(), self.now);
-        server.is_held = hosted.run.hung;
+        server.is_suspended = hosted.run.hung;
         let state = if hosted.run.hung { ServingState::Hung } else { ServingState::Serving };
         let [busy, cpu] = [Gauge::default(); 2];
         let replica =
@@ -109,7 +110,7 @@ impl World {
         }
         worker.next_refusal = self.now + REFUSAL_GAP;
         for item in std::mem::take(&mut worker.refused_requests) {
-            self.send_back(ServerId::own(node), &item, ReturnReason::Recalled, None, sink);
+            self.send_back(ServerId::of_worker(node), &item, ReturnReason::Recalled, None, sink);
         }
     }
 
@@ -137,7 +138,9 @@ impl World {
             let server = &replica.server;
             let mut leaving = Vec::new();
             if replica.is_killed() {
-                leaving.extend(server.running.iter().map(|task| task.item).chain(server.blocked.iter().map(|task| task.item)));
+                leaving.extend(
+                    server.running.iter().map(|task| task.item).chain(server.blocked.iter().map(|task| task.item)),
+                );
             }
             server.queue.for_each(&mut |item| leaving.push(*item));
             for item in leaving {
@@ -156,10 +159,10 @@ impl World {
             worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Terminated));
         let holding = holding.map(|hosted| &services[hosted.service.index()]);
         let reserved: u32 = holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
-        let idle = worker.own_server.capacity.cpu - worker.own_server.cpu_in_use();
+        let idle = worker.host_server.capacity.cpu - worker.host_server.cpu_in_use();
         let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
             let setup = &services[service.index()];
-            let limit = if server.is_held { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
+            let limit = if server.is_suspended { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
             (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
@@ -172,13 +175,15 @@ impl World {
             let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
             reserved_busy += used.saturating_sub(request);
             let cpu_share = (granted * 1_000).checked_div(replica.server.cpu_in_use().into());
-            if let Some(cpu_share) = cpu_share.filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_held) {
+            if let Some(cpu_share) =
+                cpu_share.filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
+            {
                 replica.cpu_share = cpu_share;
                 self.hold_server(ServerId { node, slot });
                 self.resume_server(ServerId { node, slot });
             }
         }
-        let server = &mut self.workers[node.index()].own_server;
+        let server = &mut self.workers[node.index()].host_server;
         if server.reserved_busy != reserved_busy.min(idle) {
             server.accrue_busy_time(now);
             server.reserved_busy = reserved_busy.min(idle);

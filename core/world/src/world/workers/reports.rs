@@ -50,7 +50,7 @@ pub(in crate::world) struct ReportOutbox {
     /// Whether the worker's [`Timer::ResendReports`] is pending.
     has_timer: bool,
     /// The control node tried last and the previous leader, or `None` once the tried node has answered.
-    /*>>last_tried*/ asked: Option<(ReplicaId, ReplicaId)>,
+    last_tried: Option<(ReplicaId, ReplicaId)>,
     /// Control nodes that did not answer and have sent nothing since.
     unresponsive: ReplicaSet,
     /// The control node that has acknowledged a report since the worker last tried another one.
@@ -77,7 +77,7 @@ impl ReportOutbox {
     /// Records that control node `from` is responsive.
     fn on_message_from(&mut self, from: ReplicaId) {
         self.unresponsive = self.unresponsive.without(from);
-        self.asked = self.asked.filter(|(tried, _)| *tried != from);
+        self.last_tried = self.last_tried.filter(|(tried, _)| *tried != from);
     }
 
     /// Records that the control node `from` has committed a report.
@@ -89,7 +89,7 @@ impl ReportOutbox {
 
     /// Chooses the control node that gets all reports again when the resend timer fires. Returns `None` if all reports may still be answered.
     fn choose_resend_target(&mut self, now: Time, node_count: u8) -> Option<ReplicaId> {
-        if let Some((tried, previous_leader)) = self.asked.take() {
+        if let Some((tried, previous_leader)) = self.last_tried.take() {
             self.unresponsive = self.unresponsive.with(tried);
             if self.unresponsive.len() >= usize::from(node_count) {
                 self.unresponsive = ReplicaSet::EMPTY;
@@ -106,7 +106,7 @@ impl ReportOutbox {
         let next = others.clone().find(|node| !self.unresponsive.contains(*node)).or_else(|| others.next())?;
         let next = self.search.on_timeout(next, node_count);
         self.acknowledged_by = None;
-        self.asked = Some((next, self.leader));
+        self.last_tried = Some((next, self.leader));
         Some(next)
     }
 
@@ -274,7 +274,8 @@ impl World {
         match envelope.body {
             MessageBody::Order { term, ref item } => {
                 let refusal = refusal(item.task, item.attempt, term, MessageKind::Order);
-                self.is_current_term(node, from, term, refusal, cause, sink) && self.is_new(node, item, cause, sink)
+                self.is_current_term(node, from, term, refusal, cause, sink)
+                    && self.is_new_order(node, item, cause, sink)
             }
             MessageBody::Recall { task, attempt, term } => {
                 self.is_current_term(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
@@ -304,7 +305,9 @@ impl World {
             }
             MessageBody::Welcome { boot } => {
                 outbox.on_acknowledged(from);
-                outbox.remove_settled(|body| matches!(body, MessageBody::Hello { boot: reported_boot } if *reported_boot <= boot));
+                outbox.remove_settled(
+                    |body| matches!(body, MessageBody::Hello { boot: reported_boot } if *reported_boot <= boot),
+                );
                 false
             }
             MessageBody::Announce { term, is_renewal } if term >= outbox.term => {
@@ -371,7 +374,7 @@ impl World {
     }
 
     /// Returns whether an order is new to the worker. A duplicate of an ended attempt makes it repeat any unacknowledged report. An earlier attempt at the same task is dropped.
-    /*>>is_new_order*/ fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+    fn is_new_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let Item { task, attempt, .. } = *item;
         let Some(plane) = &mut self.replicated_plane else { return true };
         let outbox = &mut plane.outboxes[node.index()];
@@ -379,7 +382,8 @@ impl World {
             outbox.highest_task = Some(task);
             return true;
         }
-        let report = outbox.unacked.iter().map(|report| report.body).find(|body| attempt_of(body) == Some((task, attempt)));
+        let report =
+            outbox.unacked.iter().map(|report| report.body).find(|body| attempt_of(body) == Some((task, attempt)));
         if report.is_some() || outbox.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
                 self.send(Site::Worker(node), self.control_of(node), report, cause, sink);

@@ -19,7 +19,7 @@ impl World {
         let worker = &self.workers[node.index()];
         // Containers go before tasks.
         if worker.agent.hosted.is_empty() || !worker.is_healthy() || !self.admit_containers(node, sink) {
-            self.start_queued(ServerId::own(node), sink);
+            self.start_queued(ServerId::of_worker(node), sink);
         }
         let worker = &self.workers[node.index()];
         if worker.must_recheck_fit && worker.is_healthy() {
@@ -36,7 +36,7 @@ impl World {
         loop {
             let now = self.now;
             let server = &mut self.workers[id];
-            if server.is_held {
+            if server.is_suspended {
                 return;
             }
             if server.queue.watches() {
@@ -139,8 +139,13 @@ impl World {
             task.begin_run(&mut self.flow, now);
             io_at = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
         }
-        let kind =
-            EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why: decision };
+        let kind = EventKind::TaskStarted {
+            task: item.task,
+            node,
+            attempt: item.attempt,
+            remaining: item.left.get(),
+            why: decision,
+        };
         let start_event = self.emit_routine(sink, Site::Worker(node), cause, kind);
         if self.is_batch_task(item.task) {
             fetch = self.fetch_input(item.task, node, start_event, sink);
@@ -148,7 +153,12 @@ impl World {
         let server = &mut self.workers[id];
         let service_goal = server.served_target(item.left.get() + fetch, now);
         let index = server.running.len();
-        server.add_running(Running { io_at, service_goal, start_event, ..Running::new(item, slice, now, now + fetch) });
+        server.add_running(Running {
+            left_at_io: io_at,
+            service_goal,
+            start_event,
+            ..Running::new(item, slice, now, now + fetch)
+        });
         self.arm_run_timer(id, index);
     }
 
@@ -160,13 +170,14 @@ impl World {
         if server.processor_share.is_some() && running.is_sharing() {
             return self.arm_shared(id);
         }
-        let time_to_stop = server.time_for(running.item.left.get().saturating_sub(running.io_at));
+        let time_to_stop = server.time_for(running.item.left.get().saturating_sub(running.left_at_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous arrivals in the same way.
-        let slice_rank = |default_rank| if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice };
+        let slice_rank =
+            |default_rank| if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice };
         let (time, rank) = match running.slice {
             _ if server.switch_index(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
             Some(slice) if slice < time_to_stop => (slice, slice_rank(Rank::Slice)),
-            Some(_) if !running.io_at.is_zero() => (time_to_stop, slice_rank(Rank::Completion)),
+            Some(_) if !running.left_at_io.is_zero() => (time_to_stop, slice_rank(Rank::Completion)),
             _ => (time_to_stop, Rank::Completion),
         };
         let timer = Timer::TaskStop { node: id.node, task: running.item.task, attempt: running.item.attempt as u8 };
@@ -178,9 +189,12 @@ impl World {
     #[inline]
     pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let on_own_server =
-            self.workers[node.index()].own_server.index_of_due(task, attempt).map(|index| (ServerId::own(node), index));
-        let Some((id, index)) = on_own_server.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
+        let on_own_server = self.workers[node.index()]
+            .host_server
+            .index_of_due(task, attempt)
+            .map(|index| (ServerId::of_worker(node), index));
+        let Some((id, index)) =
+            on_own_server.or_else(|| self.find_in_servers(node, |server| server.index_of_due(task, attempt)))
         else {
             return;
         };
@@ -190,13 +204,15 @@ impl World {
             return self.end_switch(id, index, sink);
         }
         match server.remaining(running, now) {
-            Duration::ZERO if self.has_outer_io(&running.item, Duration::ZERO) => self.block_on_io(id, index, sink),
+            Duration::ZERO if self.has_leading_or_trailing_io(&running.item, Duration::ZERO) => {
+                self.block_on_io(id, index, sink)
+            }
             Duration::ZERO => {
                 if !(self.resilience.is_some() && self.hold_for_calls(id, index, sink)) {
                     self.finish(id, index, sink);
                 }
             }
-            left if left == running.io_at => self.block_on_io(id, index, sink),
+            left if left == running.left_at_io => self.block_on_io(id, index, sink),
             _ => self.on_slice_end(id, index, sink),
         }
     }
@@ -207,9 +223,13 @@ impl World {
         let item = server.current_item(&server.running[index], now);
         let is_late_binding = self.active_policies.is_late_binding();
         // Without network latency, a server may inspect the central queue directly.
-        let has_waiting_tasks =
-            if is_late_binding { !self.control_nodes[0].dispatcher.central_queue.is_empty() } else { !server.queue.is_empty() };
-        if has_waiting_tasks || self.discipline_of(id).requeues_alone() || is_late_binding && self.network.has_latency() {
+        let has_waiting_tasks = if is_late_binding {
+            !self.control_nodes[0].dispatcher.central_queue.is_empty()
+        } else {
+            !server.queue.is_empty()
+        };
+        if has_waiting_tasks || self.discipline_of(id).requeues_alone() || is_late_binding && self.network.has_latency()
+        {
             self.stop_task(id, index, None, Rule::Slice, ReturnReason::SliceOver, None, sink);
             return;
         }
@@ -254,7 +274,7 @@ impl World {
         self.cancel_boost(id);
         self.send_report(id.node, MessageBody::Report { task, attempt, corrupted: false }, cause, sink);
         let worker = &self.workers[id.node.index()];
-        if !worker.own_server.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
+        if !worker.host_server.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
             self.request_scheduling(id.node);
         }
     }
@@ -290,7 +310,8 @@ impl World {
         let remaining = item.left.get();
         let decision = DecisionReason { rule, among: self.candidates.len() as u32 };
         let cause = cause.or(start_event);
-        let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by: preempted_by, why: decision };
+        let kind =
+            EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by: preempted_by, why: decision };
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
         if is_late_binding || rule == Rule::Order {
             if let Some(task_state) = self.tasks.get_mut(task).filter(|task_state| task_state.attempt == attempt) {
@@ -335,7 +356,14 @@ impl World {
         if let Some(index) = self.workers[id].running.iter().position(|running| running.item.task == task) {
             let (Item { attempt, left, .. }, _) = self.deschedule(id, index);
             let decision = DecisionReason { rule: Rule::Order, among: 0 };
-            let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining: left.get(), by: None, why: decision };
+            let kind = EventKind::TaskPreempted {
+                task,
+                node: id.node,
+                attempt,
+                remaining: left.get(),
+                by: None,
+                why: decision,
+            };
             self.emit(sink, Site::Worker(id.node), cause, kind);
             self.request_scheduling(id.node);
         }

@@ -25,7 +25,7 @@ pub(in crate::world) struct ServerId {
 
 impl ServerId {
     #[inline]
-    /*>>of_worker*/ pub fn own(node: NodeId) -> Self {
+    pub fn of_worker(node: NodeId) -> Self {
         Self { node, slot: 0 }
     }
 }
@@ -36,7 +36,7 @@ impl Index<ServerId> for Vec<Worker> {
     #[inline]
     fn index(&self, id: ServerId) -> &Server {
         let worker = &self[id.node.index()];
-        if id.slot == 0 { &worker.own_server } else { &worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 { &worker.host_server } else { &worker.replicas[usize::from(id.slot) - 1].server }
     }
 }
 
@@ -44,7 +44,7 @@ impl IndexMut<ServerId> for Vec<Worker> {
     #[inline]
     fn index_mut(&mut self, id: ServerId) -> &mut Server {
         let worker = &mut self[id.node.index()];
-        if id.slot == 0 { &mut worker.own_server } else { &mut worker.replicas[usize::from(id.slot) - 1].server }
+        if id.slot == 0 { &mut worker.host_server } else { &mut worker.replicas[usize::from(id.slot) - 1].server }
     }
 }
 
@@ -54,7 +54,7 @@ pub(in crate::world) struct Server {
     /// Speed in millionths of full speed; at least 1.
     pub speed: u64,
     /// Whether the server is suspended, so that its tasks make no progress.
-    /*>>is_suspended*/ pub is_held: bool,
+    pub is_suspended: bool,
     pub queue: Box<dyn QueueDiscipline>,
     pub running: Vec<Running>,
     /// The context switches in progress, one for each task in `running` that has not started yet.
@@ -85,7 +85,7 @@ pub(in crate::world) struct Running {
     /// The remaining time slice as of `since`.
     pub slice: Option<Duration>,
     /// The work that will remain at the task's next I/O, or zero if it runs to its end.
-    /*>>left_at_io*/ pub io_at: Duration,
+    pub left_at_io: Duration,
     /// The cumulative service per task at which this task is done, under processor sharing.
     pub service_goal: u128,
     pub timer: TimerId,
@@ -98,7 +98,15 @@ impl Running {
     #[inline]
     pub fn new(item: &Item, slice: Option<Duration>, now: Time, since: Time) -> Self {
         let item = Item { queued: now, ..*item };
-        Self { item, since, slice, io_at: Duration::ZERO, service_goal: 0, timer: TimerId::NONE, start_event: None }
+        Self {
+            item,
+            since,
+            slice,
+            left_at_io: Duration::ZERO,
+            service_goal: 0,
+            timer: TimerId::NONE,
+            start_event: None,
+        }
     }
 
     /// Returns whether the task takes part in processor sharing.
@@ -126,7 +134,7 @@ impl Server {
             capacity,
             free: capacity,
             speed: throttled_speed(speed, FULL_SPEED),
-            is_held: false,
+            is_suspended: false,
             queue,
             // Most servers run 1 task at a time, and a first push would allocate for 4.
             running: Vec::with_capacity(1),
@@ -145,7 +153,7 @@ impl Server {
     /// Returns the busy time until `now`, in thousandths of a processor times microseconds.
     #[inline]
     pub fn busy_time_until(&self, now: Time) -> u128 {
-        let used = if self.is_held { 0 } else { self.cpu_in_use() + self.reserved_busy - self.switching_cpu };
+        let used = if self.is_suspended { 0 } else { self.cpu_in_use() + self.reserved_busy - self.switching_cpu };
         self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
 
@@ -176,7 +184,7 @@ impl Server {
     pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
         match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
-            _ => running.item.left.get().saturating_sub(self.work_done(running, now)).max(running.io_at),
+            _ => running.item.left.get().saturating_sub(self.work_done(running, now)).max(running.left_at_io),
         }
     }
 
@@ -185,7 +193,7 @@ impl Server {
     fn work_done(&self, running: &Running, now: Time) -> Duration {
         let elapsed = now.since(running.since);
         match self.speed {
-            _ if self.is_held => Duration::ZERO,
+            _ if self.is_suspended => Duration::ZERO,
             FULL_SPEED => elapsed,
             speed => Duration((u128::from(elapsed.0) * u128::from(speed) / u128::from(FULL_SPEED)) as u64),
         }
@@ -193,7 +201,7 @@ impl Server {
 
     /// Returns the remaining time slice of a running task, or zero if it has no slice.
     pub fn unspent_slice(&self, running: &Running, now: Time) -> Duration {
-        let elapsed = if self.is_held { Duration::ZERO } else { now.since(running.since) };
+        let elapsed = if self.is_suspended { Duration::ZERO } else { now.since(running.since) };
         running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(elapsed))
     }
 
@@ -203,7 +211,7 @@ impl Server {
         let left = self.remaining(running, now);
         let progress = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
-        let left = RemainingWork::of_class(left, running.item.left.class());
+        let left = RemainingWork::with_class(left, running.item.left.class());
         Item { remaining: remaining.saturating_sub(progress), done: done + progress, left, ..running.item }
     }
 

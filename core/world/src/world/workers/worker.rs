@@ -33,7 +33,7 @@ pub(in crate::world) struct Worker {
     /// Price per hour.
     pub price: f64,
     /// The server for plain tasks. It has the worker's whole capacity, from which containers reserve their resource requests.
-    pub own_server: Server,
+    pub host_server: Server,
     pub replicas: Vec<ContainerServer>,
     /// The configured speed, without any slowdown.
     pub nominal_speed: Speed,
@@ -76,7 +76,7 @@ pub(in crate::world) struct NodeAttributes {
 }
 
 impl NodeAttributes {
-    /*>>new*/ pub fn of(name: &str, spec: &NodeSpec) -> Self {
+    pub fn new(name: &str, spec: &NodeSpec) -> Self {
         let mut labels = spec.labels.clone();
         labels.entry(HOSTNAME.to_owned()).or_insert_with(|| name.to_owned());
         if let Some(region) = &spec.region {
@@ -84,7 +84,7 @@ impl NodeAttributes {
         }
         Self {
             labels,
-            group: NodeGroup::of(spec),
+            group: NodeGroup::from_spec(spec),
             taints: spec.taints.clone(),
             containers_max: spec.containers,
             extended_resources: spec.extended.clone(),
@@ -103,13 +103,13 @@ impl Worker {
         let capacity = capacity(spec);
         let speed = Speed(milli(spec.speed).max(1));
         Self {
-            attributes: Arc::new(NodeAttributes::of(&name, spec)),
+            attributes: Arc::new(NodeAttributes::new(&name, spec)),
             name,
             agent: Agent::default(),
             region,
             weight: spec.weight,
             price: spec.price.unwrap_or(spec.cpu),
-            own_server: Server::new(capacity, speed, queue, joined_at),
+            host_server: Server::new(capacity, speed, queue, joined_at),
             replicas: Vec::new(),
             nominal_speed: speed,
             speed,
@@ -162,12 +162,12 @@ impl Worker {
     /// Returns the used and the available processor time until `at`, in thousandths of a processor times microseconds.
     pub fn cpu_meters(&self, at: Time) -> [u128; 2] {
         let lifetime = self.left_at.map_or(at, |left| left.min(at)).since(self.joined_at).0;
-        [self.own_server.busy_time_until(at), u128::from(lifetime) * u128::from(self.own_server.capacity.cpu)]
+        [self.host_server.busy_time_until(at), u128::from(lifetime) * u128::from(self.host_server.capacity.cpu)]
     }
 
     /// Returns the worker's servers in slot order.
     pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
-        std::iter::once(&self.own_server).chain(self.replicas.iter().map(|replica| &replica.server))
+        std::iter::once(&self.host_server).chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
     /// Returns the running tasks of all servers.
@@ -240,10 +240,10 @@ impl World {
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let is_late_binding = self.active_policies.is_late_binding();
         let worker = &self.workers[node.index()];
-        let mut id = ServerId::own(node);
+        let mut id = ServerId::of_worker(node);
         if is_late_binding
-            && worker.own_server.queue.is_empty()
-            && worker.own_server.has_capacity(&item.demand)
+            && worker.host_server.queue.is_empty()
+            && worker.host_server.has_capacity(&item.demand)
             && !self.lacks_capacity(worker, item)
         {
             self.start_task(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
@@ -256,7 +256,7 @@ impl World {
             };
             id = replica;
         }
-        if self.has_outer_io(item, item.left.get()) {
+        if self.has_leading_or_trailing_io(item, item.left.get()) {
             return self.begin_io(id, *item, cause, sink);
         }
         self.enqueue_local(id, Item { queued: self.now, ..*item }, EnqueueReason::Arrived);

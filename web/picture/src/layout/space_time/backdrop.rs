@@ -48,7 +48,7 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     for (row, owner) in rows.owners.iter().enumerate() {
         match *owner {
             Owner::Control(id) => {
-                let role_intervals = frame.timeline.term_history().of(id).map(|(span, end)| {
+                let role_intervals = frame.timeline.term_history().spans_of(id).map(|(span, end)| {
                     let state = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
                     Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
                 });
@@ -68,8 +68,9 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     }
     let spans = session.spans();
     let started_count = spans.partition_point(|span| span.start <= to);
-    for span in spans[..started_count].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX) {
-        if let Some(row) = rows.of_site(Site::Worker(span.node)) {
+    for span in spans[..started_count].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS_MAX)
+    {
+        if let Some(row) = rows.index_of(Site::Worker(span.node)) {
             let state = LaneState::Run(span.class, span.task);
             intervals.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), state });
         }

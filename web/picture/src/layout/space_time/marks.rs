@@ -84,10 +84,11 @@ impl Marks {
         let base = first.0.saturating_sub(LOOK_BACK);
         let mut ended = vec![false; (end.0 - base) as usize];
         for event in trace.since(first).take((end.0 - first.0) as usize) {
-            let Some(row) = rows.of_site(event.site) else { continue };
+            let Some(row) = rows.index_of(event.site) else { continue };
             if let EventKind::MessageDelivered { message, .. } | EventKind::MessageDropped { message, .. } = event.kind
             {
-                if let Some(has_ended) = message.0.checked_sub(base).and_then(|offset| ended.get_mut(offset as usize)) { *has_ended = true;
+                if let Some(has_ended) = message.0.checked_sub(base).and_then(|offset| ended.get_mut(offset as usize)) {
+                    *has_ended = true;
                 }
                 marks.lines.extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
             } else if let Some(weight) = weight(&event.kind) {
@@ -116,7 +117,7 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
         sent: sent.seq,
         end: end.map(|end| end.seq),
         times: (sent.at, end.map_or(due, |end| end.at)),
-        rows: (rows.of_site(sent.site)?, rows.of_site(to)?),
+        rows: (rows.index_of(sent.site)?, rows.index_of(to)?),
         kind,
         task,
         lost,
@@ -160,18 +161,18 @@ mod tests {
     use switchyard::builtin;
     use switchyard::clock::Duration;
 
-    /*>>read_marks*/ fn picture(key: &str, from: u64, span: u64, simulated_until: u64) -> (Marks, Player) {
+    fn read_marks(key: &str, from: u64, span: u64, simulated_until: u64) -> (Marks, Player) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         player.seek(Time(simulated_until));
         let frame = player.frame();
         let window = Window { from: Time(from), span: Duration(span) };
-        let marks = Marks::read(frame.session().trace(), &window, &Rows::of(&frame, None));
+        let marks = Marks::read(frame.session().trace(), &window, &Rows::new(&frame, None));
         (marks, player)
     }
 
     #[test]
     fn every_message_is_one_line_and_every_other_event_one_dot() {
-        let (marks, player) = picture("playground", 8_000_000, 1_000_000, 12_000_000);
+        let (marks, player) = read_marks("playground", 8_000_000, 1_000_000, 12_000_000);
         let session = player.session().borrow();
         let sent: Vec<_> = marks.lines.iter().map(|line| line.sent).collect();
         assert_eq!(sent.iter().collect::<BTreeSet<_>>().len(), sent.len());
@@ -196,16 +197,16 @@ mod tests {
 
     #[test]
     fn in_flight_messages_end_when_due_and_lost_ones_are_marked() {
-        let (marks, _) = picture("playground", 5_000_000, 1_000_000, 5_500_000);
+        let (marks, _) = read_marks("playground", 5_000_000, 1_000_000, 5_500_000);
         assert!(marks.lines.iter().any(|line| line.end.is_none() && line.times.1 > Time(5_500_000)));
         assert!(marks.lines.iter().all(|line| line.end.is_some() || line.times.1 > Time(5_500_000)));
-        let (marks, _) = picture("partition", 6_000_000, 2_000_000, 9_000_000);
+        let (marks, _) = read_marks("partition", 6_000_000, 2_000_000, 9_000_000);
         assert!(marks.lines.iter().any(|line| line.lost));
     }
 
     #[test]
     fn overfull_window_shows_the_latest_events() {
-        let (marks, _) = picture("playground", 0, 60_000_000, 40_000_000);
+        let (marks, _) = read_marks("playground", 0, 60_000_000, 40_000_000);
         assert!(marks.is_truncated);
         assert!(marks.dots.len() as u64 <= EVENTS_MAX);
         assert!(!marks.dots.is_empty());

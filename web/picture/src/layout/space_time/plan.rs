@@ -99,7 +99,7 @@ pub struct Rows {
 
 impl Rows {
     /// Creates a lane for each participant of the run. Only the first [`WORKERS_MAX`] workers and the `selected` one are included.
-    /*>>new*/ pub fn of(frame: &Frame, selected: Option<NodeId>) -> Self {
+    pub fn new(frame: &Frame, selected: Option<NodeId>) -> Self {
         let view = &frame.view;
         let mut rows = Self::default();
         if !view.classes.is_empty() {
@@ -130,7 +130,7 @@ impl Rows {
     }
 
     /// Returns the index of the lane of `site`, counted from the top.
-    /*>>index_of*/ pub fn of_site(&self, site: Site) -> Option<usize> {
+    pub fn index_of(&self, site: Site) -> Option<usize> {
         self.indices.get(&site).copied()
     }
 
@@ -173,10 +173,10 @@ mod tests {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
         player.seek(Time(10_000_000));
         let frame = player.frame();
-        let rows = Rows::of(&frame, None);
+        let rows = Rows::new(&frame, None);
         assert_eq!(rows.owners.len(), 1 + 1 + 5 + 8);
         let session = frame.session();
-        assert!(session.trace().iter().all(|event| rows.of_site(event.site).is_some()));
+        assert!(session.trace().iter().all(|event| rows.index_of(event.site).is_some()));
         let span = SPANS[best_span_index(session.trace())];
         let shown = session.trace().iter().filter(|event| event.at.0 > 10_000_000 - span).count();
         assert!((100..1_000).contains(&shown), "{shown} events in {span}");

@@ -37,14 +37,16 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         lang.fill(Text::AutoscaleNode, &[&node.name, &containers().count().to_string(), &ready.to_string()])
     });
     let captions = [scaling_caption(&model), rollout_caption(&model), failure_caption(&model)].into_iter().flatten();
-    let sentences =
-        [steady_text(&model)].into_iter().chain(captions.flat_map(|caption| [caption.text, caption.detail])).chain(nodes);
+    let sentences = [steady_text(&model)]
+        .into_iter()
+        .chain(captions.flat_map(|caption| [caption.text, caption.detail]))
+        .chain(nodes);
     sentences.chain([ordered_nodes_text(&model), cost_text(&model)]).filter(|sentence| !sentence.is_empty()).collect()
 }
 
 /// Truncates `name` so that it leaves space for the rest of its sentence.
 fn shorten(name: &str) -> String {
-    Font::plain(10.0).cut(name, 110.0)
+    Font::plain(10.0).truncate(name, 110.0)
 }
 
 fn fill_text(model: &Model, text: Text, values: &[&dyn ToString]) -> String {
@@ -111,11 +113,8 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let unplaced = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
-    let summary = fill_text(
-        model,
-        Text::AutoscaleFitsNowhere,
-        &[&tally.ready, &tally.desired, &shorten(&unplaced.name)],
-    );
+    let summary =
+        fill_text(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &shorten(&unplaced.name)]);
     Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
@@ -150,12 +149,15 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
         };
         Some(fill_text(model, text, &[&shorten(&frame.node_name(*node)), &model.price_label()]))
     };
-    let noticed = model.world.retiring_nodes().into_iter().find(|(_, retirement)| *retirement == Retirement::SpotNotice);
+    let noticed =
+        model.world.retiring_nodes().into_iter().find(|(_, retirement)| *retirement == Retirement::SpotNotice);
     let notice = noticed.map(|(node, _)| fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))]));
     let summary = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
     Some(StageCaption {
         text: summary,
-        detail: Some(ordered_nodes_text(model)).filter(|detail| !detail.is_empty()).unwrap_or_else(|| steady_text(model)),
+        detail: Some(ordered_nodes_text(model))
+            .filter(|detail| !detail.is_empty())
+            .unwrap_or_else(|| steady_text(model)),
     })
 }
 
@@ -166,14 +168,18 @@ fn updated_ready_count(model: &Model, service: &ServiceView) -> usize {
 
 fn rollout_caption(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
-    let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|service| service.version != it.version);
+    let is_old =
+        |it: &&ContainerView| model.frame.service(it.service).is_some_and(|service| service.version != it.version);
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
     let ready = updated_ready_count(model, service);
     let [max_total, min_ready] = model.rollout_bounds(service);
     let summary = fill_text(model, Text::AutoscaleRolling, &[&shorten(&service.image), &ready, &service.desired, &old]);
     let explanation = || fill_text(model, Text::AutoscaleRollingWhy, &[&max_total, &min_ready]);
-    Some(StageCaption { text: summary, detail: failure_caption(model).map_or_else(explanation, |caption| caption.text) })
+    Some(StageCaption {
+        text: summary,
+        detail: failure_caption(model).map_or_else(explanation, |caption| caption.text),
+    })
 }
 
 fn failure_caption(model: &Model) -> Option<StageCaption> {
@@ -193,7 +199,7 @@ fn failure_caption(model: &Model) -> Option<StageCaption> {
 
 fn scaling_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
-    let scaler @ Scaler { spec, service, turn: decision } = model.scaler?;
+    let scaler @ Scaler { spec, service, decision } = model.scaler?;
     let Some(decision) = decision else {
         let summary =
             fill_text(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &format_delay(spec.every)]);

@@ -13,7 +13,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the arrow that closes the loop.
 pub const RETURN_ARROW_HEIGHT: f64 = 26.0;
-/*>>ARROW_WIDTH*/ const ARROW: f64 = 28.0;
+const ARROW_WIDTH: f64 = 28.0;
 const UNKNOWN: &str = "–";
 
 struct Card {
@@ -50,9 +50,9 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
         (Some(scaler), ..) if area.height < 100.0 => return draw_formula(svg, model, scaler, area, None),
         (Some(scaler), ..) => return draw_loop(svg, model, scaler, area),
-        (None, Some(elastic), _) => of_pools(model, elastic),
-        (None, None, [service]) => of_update(model, service),
-        (None, None, services) => services.iter().take(6).map(|service| of_service(model.lang, service)).collect(),
+        (None, Some(elastic), _) => pool_cards(model, elastic),
+        (None, None, [service]) => rollout_cards(model, service),
+        (None, None, services) => services.iter().take(6).map(|service| service_card(model.lang, service)).collect(),
     };
     cards.truncate((area.width / if area.height < 90.0 { 140.0 } else { 170.0 }) as usize);
     for (index, card) in cards.iter().enumerate() {
@@ -63,7 +63,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
 }
 
-/*>>pool_cards*/ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
+fn pool_cards(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     let lang = model.lang;
     let tally = model.frame.view.container_tally;
     let orders = model.world.ordered_nodes();
@@ -75,7 +75,10 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
         Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Class1),
-        Card { note: removed_note, ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0) },
+        Card {
+            note: removed_note,
+            ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0)
+        },
         Card { unit, ..Card::new(lang.translate(Text::AutoscalePendingTitle), tally.pending, pending) },
         Card {
             note: next.unwrap_or_default(),
@@ -84,13 +87,14 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     ]
 }
 
-/*>>rollout_cards*/ fn of_update(model: &Model, service: &ServiceView) -> Vec<Card> {
+fn rollout_cards(model: &Model, service: &ServiceView) -> Vec<Card> {
     let lang = model.lang;
     let colour = colour(service.id, service.version);
     let [max_total, min_ready] = model.rollout_bounds(service);
     let out_of_desired = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
     let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
-    let [min_note, max_note] = [lang.fill(Text::AutoscaleAtLeast, &[&min_ready]), lang.fill(Text::AutoscaleAtMost, &[&max_total])];
+    let [min_note, max_note] =
+        [lang.fill(Text::AutoscaleAtLeast, &[&min_ready]), lang.fill(Text::AutoscaleAtMost, &[&max_total])];
     vec![
         Card { note: restarts, ..Card::new(lang.translate(Text::AutoscaleImage), &service.image, colour) },
         Card {
@@ -103,7 +107,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     ]
 }
 
-/*>>service_card*/ fn of_service(lang: Lang, service: &ServiceView) -> Card {
+fn service_card(lang: Lang, service: &ServiceView) -> Card {
     let colour = if service.ready < service.desired { Colour::Bad } else { colour(service.id, service.version) };
     Card {
         unit: lang.fill(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
@@ -117,15 +121,15 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let lang = model.lang;
     let (row, below) = area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0);
     let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
-    let unit = (row.width - ARROW * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
+    let unit = (row.width - ARROW_WIDTH * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
     let mut cells = Vec::new();
     let mut x = row.x;
     for weight in weights {
         if x > row.x {
-            arrow(svg, (x - ARROW + 3.0, row.middle().1), (x - 3.0, row.middle().1), Colour::Accent);
+            arrow(svg, (x - ARROW_WIDTH + 3.0, row.middle().1), (x - 3.0, row.middle().1), Colour::Accent);
         }
         cells.push(Area { x, width: weight * unit, ..row });
-        x += weight * unit + ARROW;
+        x += weight * unit + ARROW_WIDTH;
     }
     let last = cells.len() - 1;
     let title = |step: usize, text| format!("{}. {}", step + 1, lang.translate(text));
@@ -143,8 +147,10 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     }
     draw_formula(svg, model, scaler, cells[last - 1], Some(&title(last - 1, Text::AutoscaleDecide)));
     let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Colour::Text);
-    let note =
-        scaler.turn.map(|decision| reason(lang, scaler, decision).unwrap_or_else(|| change(lang, decision))).unwrap_or_default();
+    let note = scaler
+        .decision
+        .map(|decision| reason(lang, scaler, decision).unwrap_or_else(|| change(lang, decision)))
+        .unwrap_or_default();
     let unit = lang.fill(Text::AutoscaleWanted, &[&scaler.service.ready.to_string()]);
     keyed_group(svg, "act", (0.0, 0.0), |svg| Card { unit, note, ..act }.draw(svg, cells[last]));
     draw_return(svg, model, scaler, [cells[last].middle().0, cells[last - 2].middle().0], below);
@@ -179,7 +185,7 @@ fn draw_return(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, [from, to]: 
     let y = area.bottom() - 5.0;
     let every = scaler.spec.every;
     svg.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Style::line(Colour::Accent, 1.5));
-    svg.head((to, y), (to, area.y + 2.0), Colour::Accent);
+    svg.arrowhead((to, y), (to, area.y + 2.0), Colour::Accent);
     let progress = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
     svg.circle(from + (to - from) * progress, y, 4.0, Style::fill(Colour::Accent));
     let text = model.lang.fill(Text::AutoscaleLoop, &[&format_delay(every)]);
@@ -197,7 +203,7 @@ pub fn metric_name(scaler: Scaler) -> Text {
 
 /// Returns the formatted metric and its colour.
 fn metric_label(lang: Lang, scaler: Scaler) -> (String, Colour) {
-    match scaler.turn.map(|decision| decision.measured()) {
+    match scaler.decision.map(|decision| decision.measured()) {
         Some((1.., value)) => {
             (scaler.format_metric(lang, value), if value > scaler.spec.target { Colour::Bad } else { Colour::Text })
         }
@@ -211,7 +217,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
     Card { unit: lang.translate(metric_name(scaler)).to_owned(), ..Card::new(title, value, colour) }.draw(svg, area);
     let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
-    let value = scaler.turn.map_or(0.0, |decision| decision.measured().1);
+    let value = scaler.decision.map_or(0.0, |decision| decision.measured().1);
     let bar_width = |it: f64| gauge.width * (it / top).min(1.0);
     svg.rect(gauge, 3.0, Style::fill(Colour::Line));
     svg.rect(Area { width: bar_width(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
@@ -226,7 +232,7 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
 
 /// Returns the result of the scaling formula, and a text on how it becomes a replica count.
 fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
-    let Some(decision) = scaler.turn else {
+    let Some(decision) = scaler.decision else {
         return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]));
     };
     let count = decision.measured().0;
@@ -248,15 +254,27 @@ fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
     let lang = model.lang;
     let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
     let service = scaler.service;
-    let standalone_title = lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
-    let explanation = scaler.turn.and_then(|decision| reason(lang, scaler, decision)).filter(|_| title.is_none()).unwrap_or_default();
+    let standalone_title =
+        lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
+    let explanation = scaler
+        .decision
+        .and_then(|decision| reason(lang, scaler, decision))
+        .filter(|_| title.is_none())
+        .unwrap_or_default();
     let y = inner.y + (0.22 * inner.height).max(16.0);
     let title = title.unwrap_or(&standalone_title);
     label(svg, (inner.x, y), heading_style(), inner.width, title);
-    label(svg, (inner.right(), y), small_style().end(), inner.width - text_width(heading_style(), title) - 8.0, &explanation);
+    label(
+        svg,
+        (inner.right(), y),
+        small_style().end(),
+        inner.width - text_width(heading_style(), title) - 8.0,
+        &explanation,
+    );
     if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
         // The formula applies only to the built-in autoscaler, so show just the script's result.
-        let recommended = scaler.turn.map(|decision| decision.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
+        let recommended =
+            scaler.decision.map(|decision| decision.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let text = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
         let style = TextStyle::new(18.0, Colour::Text).bold().middle();
         let at = (inner.middle().0, inner.y + 0.65 * inner.height);
@@ -267,7 +285,7 @@ fn draw_formula(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area,
     }
     let (value, colour) = metric_label(lang, scaler);
     let (result, conclusion) = outcome(lang, scaler);
-    let count = scaler.turn.map_or(UNKNOWN.to_owned(), |decision| decision.measured().0.to_string());
+    let count = scaler.decision.map_or(UNKNOWN.to_owned(), |decision| decision.measured().0.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),

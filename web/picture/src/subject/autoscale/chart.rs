@@ -61,8 +61,14 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 
 /// Returns the lines for the desired and ready containers. They are summed over all autoscaled services, so the load is included only if there is exactly one.
 fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
-    let scaled =
-        || model.frame.view.services.iter().filter(|service| elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name));
+    let scaled = || {
+        model
+            .frame
+            .view
+            .services
+            .iter()
+            .filter(|service| elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name))
+    };
     let desired = sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
     let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
     let mut lines = vec![

@@ -8,7 +8,7 @@ use switchyard::clock::Duration;
 use switchyard::kube::hpa::Behavior;
 use switchyard::scenario::{Horizontal, Input, ScaleMetric, Scenario};
 
-/*>>for_scenario*/ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(autoscale) = &scenario.autoscale {
         let current = if autoscale.nodes.consolidate { "true" } else { "false" };
         let switch = |key: &str| {
@@ -17,11 +17,12 @@ use switchyard::scenario::{Horizontal, Input, ScaleMetric, Scenario};
         };
         let pools_knob =
             || Knob::categorical(lang.translate(Text::AutoscaleKnobConsolidate), current, &["false", "true"], switch);
-        return Some(autoscale.services.first().map_or_else(pools_knob, |spec| of_scaler(spec, lang)));
+        return Some(autoscale.services.first().map_or_else(pools_knob, |spec| scaler_knob(spec, lang)));
     }
     let mut services = scenario.services.iter().enumerate();
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
-        let presets = [1.0, 3.0, 6.0, 12.0, 30.0, 60.0].map(|factor| factor * spec.restart.backoff.as_secs_f64().max(1.0));
+        let presets =
+            [1.0, 3.0, 6.0, 12.0, 30.0, 60.0].map(|factor| factor * spec.restart.backoff.as_secs_f64().max(1.0));
         let path = format!("services.{index}.restart.max");
         return Some(duration_knob(lang.translate(Text::AutoscaleKnobBackOff), &path, spec.restart.max, &presets));
     }
@@ -34,7 +35,7 @@ use switchyard::scenario::{Horizontal, Input, ScaleMetric, Scenario};
     }))
 }
 
-/*>>scaler_knob*/ fn of_scaler(spec: &Horizontal, lang: Lang) -> Knob {
+fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
     let knob = |text, field, current, presets: &[f64]| {
         duration_knob(lang.translate(text), &format!("autoscale.services.0.{field}"), current, presets)
     };

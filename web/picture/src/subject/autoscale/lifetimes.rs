@@ -48,7 +48,7 @@ pub struct Lifetimes {
 }
 
 impl Lifetimes {
-    /*>>from_model*/ pub fn of(model: &Model) -> Self {
+    pub fn from_model(model: &Model) -> Self {
         let view = &model.frame.view;
         let trace = model.frame.trace();
         let mut lifetimes = Self::default();
@@ -60,7 +60,11 @@ impl Lifetimes {
             if lifetimes.lanes.iter().all(|lane| lane.container != Some(container.id)) {
                 lifetimes.add(container.id, container.service, container.version);
                 let is_ready = container.status == ContainerStatus::Ready;
-                lifetimes.set_phase(container.id, container.since.max(lifetimes.from), is_ready.then_some(Phase::Running));
+                lifetimes.set_phase(
+                    container.id,
+                    container.since.max(lifetimes.from),
+                    is_ready.then_some(Phase::Running),
+                );
             }
         }
         lifetimes
@@ -73,7 +77,11 @@ impl Lifetimes {
                 let spec = self.lane(container).and_then(|lane| model.scenario.services.get(lane.service.index()));
                 let has_health_check =
                     spec.is_some_and(|it| it.health.is_some() || it.readiness.is_some() || it.startup.is_some());
-                self.set_phase(container, event.at, Some(if has_health_check { Phase::Starting } else { Phase::Running }));
+                self.set_phase(
+                    container,
+                    event.at,
+                    Some(if has_health_check { Phase::Starting } else { Phase::Running }),
+                );
             }
             EventKind::ContainerHealthy { container, .. } => self.set_phase(container, event.at, Some(Phase::Running)),
             EventKind::ContainerUnready { container, .. } => self.set_phase(container, event.at, Some(Phase::Starting)),
@@ -129,7 +137,7 @@ impl Lifetimes {
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let lang = model.lang;
-    let lifetimes = Lifetimes::of(model);
+    let lifetimes = Lifetimes::from_model(model);
     let inner = card(svg, area).inset(-4.0, -5.0);
     let title = lang.translate(Text::AutoscaleLives);
     let legend = lang.translate(Text::AutoscaleLivesKey);
@@ -151,7 +159,8 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     for interval in lifetimes.intervals.iter().rev().take(INTERVALS_MAX) {
         let from = scale.x(interval.start);
         let to = scale.x(interval.end.unwrap_or(now));
-        let bar = Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height).inset(0.0, lane_height / 9.0);
+        let bar = Area::new(from, plot.y + lane_height * interval.lane as f64, to - from, lane_height)
+            .inset(0.0, lane_height / 9.0);
         draw_interval(svg, interval, bar);
     }
     svg.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));

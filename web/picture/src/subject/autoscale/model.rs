@@ -28,16 +28,16 @@ pub struct Scaler<'a> {
     pub spec: &'a Horizontal,
     pub service: &'a ServiceView,
     /// The autoscaler's latest decision.
-    /*>>decision*/ pub turn: Option<ScalingTurn>,
+    pub decision: Option<ScalingTurn>,
 }
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
+        let world = session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
         let scenario = session.scenario();
         let scaler = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(|spec| {
             let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
-            Some(Scaler { spec, service, turn: world.scaling_turn(0) })
+            Some(Scaler { spec, service, decision: world.scaling_turn(0) })
         });
         let elastic = frame.view.metrics.elastic.as_deref().filter(|_| scenario.autoscale.is_some());
         Self { frame, scenario, world, lang, elastic, scaler }

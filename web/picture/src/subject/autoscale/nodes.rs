@@ -17,7 +17,7 @@ const TILES_MAX: usize = 200;
 /// The maximum number of nodes, and of containers, that are clickable.
 const INTERACTIVE_MAX: usize = 12;
 /// The height of a group's header.
-/*>>HEADER_HEIGHT*/ const HEAD: f64 = 24.0;
+const HEADER_HEIGHT: f64 = 24.0;
 /// The padding inside a group, and the gap between groups.
 const MARGIN: f64 = 6.0;
 
@@ -59,7 +59,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn body(cell: Area) -> Area {
-    Area::new(cell.x + MARGIN, cell.y + HEAD, cell.width - 2.0 * MARGIN, cell.height - HEAD - MARGIN)
+    Area::new(cell.x + MARGIN, cell.y + HEADER_HEIGHT, cell.width - 2.0 * MARGIN, cell.height - HEADER_HEIGHT - MARGIN)
 }
 
 /// Returns the groups to draw, or an empty list if there are too many nodes or containers.
@@ -80,7 +80,8 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let node_group = |node: &WorkerView| {
         let containers: Vec<_> = all_containers.iter().filter(|container| container.node == Some(node.id)).collect();
         let capacity = if max_cpu_demand > 0.0 { ((node.capacity[0] / max_cpu_demand) as usize).min(8) } else { 2 };
-        let (note, style) = state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement));
+        let (note, style) =
+            state(model, node, retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement));
         let group = empty_group(format!("node-{}", node.id.0), &node.name, &note, style);
         Group { node: Some(node.id), slots: capacity.max(containers.len()).max(1), containers, ..group }
     };
@@ -88,9 +89,13 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let is_placed = |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
     let pending: Vec<_> = all_containers.iter().filter(|container| !is_placed(container)).collect();
     if !pending.is_empty() {
-        let note =
-            if pending.iter().all(|it| it.ruled_out.is_empty()) { "" } else { lang.translate(Text::AutoscaleNoRoom) };
-        let group = empty_group("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
+        let note = if pending.iter().all(|it| it.ruled_out.is_empty()) {
+            ""
+        } else {
+            lang.translate(Text::AutoscaleNoCapacity)
+        };
+        let group =
+            empty_group("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
         groups.push(Group { slots: pending.len(), containers: pending, ..group });
     }
     for (index, (pool, due)) in orders.into_iter().enumerate() {
@@ -133,7 +138,9 @@ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
                 None => return None,
             }
         }
-        if lines.len() as f64 * (HEAD + 2.0 * MARGIN + rows as f64 * (0.7 * size + 4.0)) > area.height + MARGIN + 4.0 {
+        if lines.len() as f64 * (HEADER_HEIGHT + 2.0 * MARGIN + rows as f64 * (0.7 * size + 4.0))
+            > area.height + MARGIN + 4.0
+        {
             return None;
         }
         let stretch = (area.width + MARGIN) / lines.iter().map(|line| line.iter().sum()).fold(1.0, f64::max);

@@ -11,7 +11,7 @@ use switchyard::script::{Role, Script};
 use switchyard::subject::PictureKind;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
-/*>>frame_at*/ fn at(key: &str, seconds: u64) -> Frame {
+fn frame_at(key: &str, seconds: u64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time::NEVER);
     player.seek(Time(seconds * SECOND));
@@ -35,7 +35,7 @@ fn picture_is_legible_for_every_scenario() {
 fn tiles_and_ordered_nodes_match_the_trace() {
     let mut ordered = 0;
     check::for_each_frame(&mut check::player("spot-and-consolidation"), 14, |frame| {
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let mut placements = Vec::new();
         let mut orders = 0;
         for event in frame.trace().until(frame.view.next) {
@@ -72,20 +72,20 @@ fn script_result_replaces_the_formula() {
     let mut player =
         Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
     player.seek(time);
-    assert_eq!(Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"), ["replicas(metrics) → 5"]);
+    assert_eq!(Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"), ["replicas(metrics) → 5"]);
 }
 
 #[test]
 fn the_formula_gives_what_the_autoscaler_recommended() {
     for key in ["autoscaler-oscillates", "node-pools"] {
-        let end = at(key, 600);
+        let end = frame_at(key, 600);
         let mut player = check::player(key);
         let mut rounded = 0;
         for event in end.trace().until(end.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };
             player.seek(event.at + Duration(1));
-            let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
+            let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
             let [.., product, conclusion] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
             assert!(conclusion.ends_with(&format!(": {recommended}")), "{conclusion}");
             assert_eq!(drawn.texts_of("act")[1], to.to_string());
@@ -100,8 +100,8 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
 
 #[test]
 fn back_offs_double_and_no_interval_ends_in_the_future() {
-    let frame = at("crash-loop", 200);
-    let lifetimes = Lifetimes::of(&Model::new(&frame, &frame.session(), Lang::En));
+    let frame = frame_at("crash-loop", 200);
+    let lifetimes = Lifetimes::from_model(&Model::new(&frame, &frame.session(), Lang::En));
     let waits = lifetimes.intervals.iter().filter_map(|interval| match interval.phase {
         Phase::BackingOff(delay) => Some(delay.0 / SECOND),
         _ => None,
@@ -118,7 +118,7 @@ fn captions_agree_with_the_state() {
         ("autoscaler-settles", 600, "web peaked at 7 replicas; scaling reversals: 0. The bill is $0.20."),
         ("spot-and-consolidation", 5, "2 of 10 containers are ready: web-3 fits on no node."),
     ] {
-        assert_eq!((PICTURE.caption)(&at(key, seconds), Lang::En).text, caption);
+        assert_eq!((PICTURE.caption)(&frame_at(key, seconds), Lang::En).text, caption);
     }
 }
 

@@ -23,11 +23,11 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(frame, lang);
     }
-    let recent = RecentPicks::of(frame);
+    let recent = RecentPicks::from_frame(frame);
     let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS);
     let (summary, detail) = match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
         (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
-        (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),
+        (None, Some(pick)) => (Reason::new(frame, lang, pick).sentence, state(frame, lang, &recent)),
         (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
             (state(frame, lang, &recent), rule(frame, lang))
         }
@@ -37,9 +37,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let recent = RecentPicks::of(frame);
+    let recent = RecentPicks::from_frame(frame);
     let mut lines = vec![rule(frame, lang), state(frame, lang, &recent)];
-    lines.extend(recent.shown_pick(frame).map(|pick| Reason::of(frame, lang, pick).sentence));
+    lines.extend(recent.shown_pick(frame).map(|pick| Reason::new(frame, lang, pick).sentence));
     lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency_text(frame, lang)));
     lines.extend(visible_workers(frame, 24, |_| false).into_iter().map(|worker| worker_label(frame, lang, worker)));
     lines
@@ -73,7 +73,9 @@ fn rule(frame: &Frame, lang: Lang) -> String {
 
 fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
-        (EventKind::Resilience(incident), Some(resilience)) if **incident == (Incident::Reconfigured { part: Part::Errors }) => {
+        (EventKind::Resilience(incident), Some(resilience))
+            if **incident == (Incident::Reconfigured { part: Part::Errors }) =>
+        {
             lang.fill(Text::BalanceNowErrors, &[&format_percent(resilience.errors.rate)])
         }
         _ => headline(frame, lang, event),
@@ -84,9 +86,13 @@ fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
 fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let names = |predicate: &dyn Fn(&WorkerView) -> bool| {
-        let mut matching = present_workers(frame).filter(|worker| predicate(worker)).map(|it| Font::plain(1.0).cut(&it.name, 16.0));
+        let mut matching = present_workers(frame)
+            .filter(|worker| predicate(worker))
+            .map(|it| Font::plain(1.0).truncate(&it.name, 16.0));
         let mut names: Vec<_> = matching.by_ref().take(5).collect();
-        names.extend(Some(matching.count()).filter(|omitted| *omitted > 0).map(|omitted| fill(Text::PictureMore, &[&omitted])));
+        names.extend(
+            Some(matching.count()).filter(|omitted| *omitted > 0).map(|omitted| fill(Text::PictureMore, &[&omitted])),
+        );
         Some(lang.list(&names)).filter(|list| !list.is_empty())
     };
     let failed = recent.count(|pick| pick.has_failed);
@@ -119,7 +125,10 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
     let task_metrics = &frame.view.metrics.all;
     match task_metrics.tasks {
         0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
-        _ => lang.fill(Text::BalanceEnd, &[&format_seconds(task_metrics.turnaround.mean), &format_seconds(task_metrics.turnaround.p99)]),
+        _ => lang.fill(
+            Text::BalanceEnd,
+            &[&format_seconds(task_metrics.turnaround.mean), &format_seconds(task_metrics.turnaround.p99)],
+        ),
     }
 }
 
@@ -134,11 +143,12 @@ fn result(frame: &Frame, lang: Lang) -> StageCaption {
         };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
-    let spread =
-        present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(|(busiest, idlest)| {
+    let spread = present_workers(frame).max_by_key(busy).zip(present_workers(frame).min_by_key(busy)).map(
+        |(busiest, idlest)| {
             let shares = [busiest, idlest].map(|worker| format_percent(worker.utilisation));
             lang.fill(Text::BalanceEndBusy, &[&busiest.name, &shares[0], &idlest.name, &shares[1]])
-        });
+        },
+    );
     StageCaption {
         text: latency_text(frame, lang),
         detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default(),

@@ -73,8 +73,9 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
         let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
         let total = bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>();
-        bars.iter()
-            .for_each(|(top, count)| shares[(bucket(*top).round() - first_bucket - 1.0) as usize] += f64::from(*count) / total);
+        bars.iter().for_each(|(top, count)| {
+            shares[(bucket(*top).round() - first_bucket - 1.0) as usize] += f64::from(*count) / total
+        });
         shares
     });
     let chart = area.split_top(35.0, 0.0).1;
@@ -84,16 +85,26 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let mut outline = format!("M{} {}", number(chart.x), number(chart.bottom()));
     for (index, (share, baseline_share)) in shares.iter().zip(&baseline).enumerate() {
         let cell = chart.cell(index, [shares.len(), 1], 1.5);
-        let _ = write!(outline, "V{}H{}", number(cell.bottom() - cell.height * baseline_share / max_share), number(cell.right()));
+        let _ = write!(
+            outline,
+            "V{}H{}",
+            number(cell.bottom() - cell.height * baseline_share / max_share),
+            number(cell.right())
+        );
         if *share > 0.0 {
-            svg.rect(cell.split_top(cell.height * (1.0 - share / max_share) - 1.0, 0.0).1, 1.0, Style::fill(Colour::Class0));
+            svg.rect(
+                cell.split_top(cell.height * (1.0 - share / max_share) - 1.0, 0.0).1,
+                1.0,
+                Style::fill(Colour::Class0),
+            );
         }
     }
     if canvas.frame.baseline.is_some() {
         svg.path(&outline, baseline_style());
     }
     svg.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
-    let minor_ticks = [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (end_bucket - first_bucket) >= 17.0);
+    let minor_ticks =
+        [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (end_bucket - first_bucket) >= 17.0);
     for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(minor_ticks) {
         let text = format_seconds(tick);
         if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
@@ -109,8 +120,12 @@ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let style = TextStyle::new(13.0, colour).bold();
         svg.line([marker_x, area.y + y - 10.0, marker_x, chart.bottom()], Style::line(colour, 1.5));
         let width = text_width(style, &text);
-        let left = if marker_x - 5.0 - width >= chart.x { marker_x - 5.0 - width } else { (marker_x + 5.0).min(chart.right() - width) };
-        keyed_group(svg, key, (0.0, 0.0), |svg| svg.haloed((left, area.y + y), style, Colour::Panel, &text));
+        let left = if marker_x - 5.0 - width >= chart.x {
+            marker_x - 5.0 - width
+        } else {
+            (marker_x + 5.0).min(chart.right() - width)
+        };
+        keyed_group(svg, key, (0.0, 0.0), |svg| svg.haloed_text((left, area.y + y), style, Colour::Panel, &text));
     }
 }
 
@@ -131,8 +146,10 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area
         if arms.is_empty() { workers.iter().position(|worker| worker.id == pick.node) } else { arm_of(frame, pick) }
     };
     let is_canary_run = has_canary(frame);
-    let is_other_policy = |index: usize| Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key);
-    let is_highlighted = |pick: &Pick| if is_canary_run { pick.balancer.is_some_and(is_other_policy) } else { pick.from.is_some() };
+    let is_other_policy =
+        |index: usize| Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key);
+    let is_highlighted =
+        |pick: &Pick| if is_canary_run { pick.balancer.is_some_and(is_other_policy) } else { pick.from.is_some() };
     let note = if recent.count(|pick| pick.has_failed) > 0 {
         canvas.translate(Text::BalanceFailed)
     } else if recent.count(is_highlighted) == 0 {
@@ -171,7 +188,8 @@ fn tracks(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], row
         let y = area.y + row_height * (row as f64 + 0.5);
         svg.line([track.x, y, track.right(), y], Style::line(Colour::Line, 1.0));
         if row_height >= 11.0 || row % 2 == 0 {
-            let share = rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64 / rows.len().max(1) as f64;
+            let share =
+                rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64 / rows.len().max(1) as f64;
             label(svg, (area.x, y + 4.0), style, left + 0.01, name);
             svg.text(area.right(), y + 4.0, style.end(), &canvas.fill(Text::BalancePercent, &[&format_percent(share)]));
         }

@@ -16,26 +16,32 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 /// The maximum number of worker columns.
 const COLUMNS_MAX: usize = 24;
 const COLUMN_WIDTH_MIN: f64 = 17.0;
-/*>>LINE_HEIGHT*/ const LINE: f64 = 14.0;
+const LINE_HEIGHT: f64 = 14.0;
 
 /// The dimensions that all columns share. Vertical positions are measured from the top of a column.
 struct Shape {
     width: f64,
     /// The y at which the queue ends and the worker's box begins.
-    /*>>queue_bottom*/ floor: f64,
+    queue_bottom: f64,
     /// The height of a worker's box.
-    /*>>worker_height*/ worker: f64,
+    worker_height: f64,
     /// The height of a waiting task.
-    /*>>task_height*/ task: f64,
+    task_height: f64,
     /// The task of the decision that is shown.
     marked: Option<TaskId>,
 }
 
 /// Returns at most `max_count` workers to draw, in order. Those for which `is_important` is true are preferred, and the first of the others fill the rest.
-pub fn visible_workers(frame: &Frame, max_count: usize, is_important: impl Fn(&WorkerView) -> bool) -> Vec<&WorkerView> {
-    let present = || frame.view.workers.iter().filter(|worker| worker.health != Health::Removed || is_important(worker));
+pub fn visible_workers(
+    frame: &Frame,
+    max_count: usize,
+    is_important: impl Fn(&WorkerView) -> bool,
+) -> Vec<&WorkerView> {
+    let present =
+        || frame.view.workers.iter().filter(|worker| worker.health != Health::Removed || is_important(worker));
     let mut spare = max_count.saturating_sub(present().filter(|worker| is_important(worker)).count());
-    let is_drawn = |worker: &&WorkerView| is_important(worker) || spare.checked_sub(1).map(|left| spare = left).is_some();
+    let is_drawn =
+        |worker: &&WorkerView| is_important(worker) || spare.checked_sub(1).map(|left| spare = left).is_some();
     present().filter(is_drawn).take(max_count).collect()
 }
 
@@ -68,28 +74,36 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area, source: Option<(f64, f64)>) {
     let frame = canvas.frame;
     let pick = recent.shown_pick(canvas.frame);
-    let labels = pick.map_or(Vec::new(), |pick| Reason::of(frame, canvas.lang, pick).labels);
+    let labels = pick.map_or(Vec::new(), |pick| Reason::new(frame, canvas.lang, pick).labels);
     let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
-    let is_important = |worker: &WorkerView| labels.iter().any(|entry| entry.0 == worker.id) || longest.is_some_and(|entry| entry.id == worker.id);
+    let is_important = |worker: &WorkerView| {
+        labels.iter().any(|entry| entry.0 == worker.id) || longest.is_some_and(|entry| entry.id == worker.id)
+    };
     let workers = visible_workers(frame, COLUMNS_MAX.min((area.width / COLUMN_WIDTH_MIN) as usize), is_important);
     let routes_height = source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (score_band, columns_area) = area.split_top(routes_height, 0.0).1.split_top(22.0, 3.0);
     let columns_area = note_omitted(svg, canvas, columns_area, workers.len());
     let cell = |index| columns_area.cell(index, [workers.len(), 1], 0.0);
-    let body = Area { height: columns_area.height - column_labels(svg, canvas, &workers, columns_area), ..columns_area };
-    let shape = Shape::of(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
+    let body =
+        Area { height: columns_area.height - column_labels(svg, canvas, &workers, columns_area), ..columns_area };
+    let shape = Shape::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
         let rank = labels.iter().position(|entry| entry.0 == worker.id);
-        let top = columns_area.y + shape.floor - shape.task * worker.queue.length as f64 - LINE - 4.0;
+        let top =
+            columns_area.y + shape.queue_bottom - shape.task_height * worker.queue.length as f64 - LINE_HEIGHT - 4.0;
         if rank.is_some() {
             let style = if rank == Some(0) {
                 Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
             } else {
                 pending_style()
             };
-            svg.rect(Area::new(x - shape.width / 2.0 - 3.0, columns_area.y, shape.width + 6.0, body.height + 3.0), 8.0, style);
+            svg.rect(
+                Area::new(x - shape.width / 2.0 - 3.0, columns_area.y, shape.width + 6.0, body.height + 3.0),
+                8.0,
+                style,
+            );
         }
         route(svg, source, [x, score_band.y, top.max(columns_area.y)], rank);
         keyed_group(svg, &format!("worker-{}", worker.id.0), (x, columns_area.y), |svg| {
@@ -114,7 +128,7 @@ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize)
     }
     let text = canvas.fill(Text::PictureMore, &[&(present - drawn).to_string()]);
     svg.text(area.right(), area.bottom() - 3.0, small_style().end(), &text);
-    Area { height: area.height - LINE, ..area }
+    Area { height: area.height - LINE_HEIGHT, ..area }
 }
 
 /// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`, and then runs down to `end`.
@@ -140,14 +154,21 @@ fn route(svg: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [
 
 /// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap; other scores are omitted if they do not fit.
 fn score(svg: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), occupied: &mut Vec<Area>) {
-    let text = Font::bold(12.0).cut(text, band.width * 0.6);
+    let text = Font::bold(12.0).truncate(text, band.width * 0.6);
     let text = if rank == 0 { format!("{text} ✓").trim().to_owned() } else { text };
     let width = Font::bold(12.0).width(&text) + 17.0;
-    let area_at = |x: f64| Area::new((x - width / 2.0).min(band.right() - width).max(band.x), band.y, width, band.height);
+    let area_at =
+        |x: f64| Area::new((x - width / 2.0).min(band.right() - width).max(band.x), band.y, width, band.height);
     let shifted = occupied.first().filter(|_| rank == 1).map(|first| {
-        if x < first.middle().0 { area_at(first.x - width / 2.0 - 1.0) } else { area_at(first.right() + width / 2.0 + 1.0) }
+        if x < first.middle().0 {
+            area_at(first.x - width / 2.0 - 1.0)
+        } else {
+            area_at(first.right() + width / 2.0 + 1.0)
+        }
     });
-    if let Some(area) = [area_at(x)].into_iter().chain(shifted).find(|area| !occupied.iter().any(|other| other.meets(*area))) {
+    if let Some(area) =
+        [area_at(x)].into_iter().chain(shifted).find(|area| !occupied.iter().any(|other| other.overlaps(*area)))
+    {
         let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
         keyed_group(svg, &format!("score-{rank}"), (0.0, 0.0), |svg| {
             occupied.push(pill(svg, area.middle(), colour, &text))
@@ -162,7 +183,7 @@ fn column_labels(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
     let rows = 1 + usize::from(workers.iter().any(|worker| text_width(text_style, &worker.name) > column_width - 1.0));
     let notes: Vec<_> = workers.iter().map(|worker| notes(canvas, worker)).collect();
     let lines = notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
-    let height = (rows + lines) as f64 * LINE + 7.0;
+    let height = (rows + lines) as f64 * LINE_HEIGHT + 7.0;
     for (index, (worker, notes)) in workers.iter().zip(notes).enumerate() {
         let x = area.x + column_width * (index as f64 + 0.5);
         let top = area.bottom() - height + 4.0;
@@ -170,10 +191,15 @@ fn column_labels(svg: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView],
         let left = (x - reach).max(area.x);
         let right = (x + reach).min(area.right());
         let half = text_width(text_style, &worker.name).min(right - left - 1.0) / 2.0;
-        let at = (x.min(right - half).max(left + half), top + (index % rows + 1) as f64 * LINE - 1.0);
+        let at = (x.min(right - half).max(left + half), top + (index % rows + 1) as f64 * LINE_HEIGHT - 1.0);
         label(svg, at, text_style, 2.0 * half + 0.01, &worker.name);
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
-            let label_area = Area::new(x - column_width / 2.0 - 1.0, top + (rows + line) as f64 * LINE + 2.0, column_width + 2.0, LINE);
+            let label_area = Area::new(
+                x - column_width / 2.0 - 1.0,
+                top + (rows + line) as f64 * LINE_HEIGHT + 2.0,
+                column_width + 2.0,
+                LINE_HEIGHT,
+            );
             centred_label(svg, label_area, TextStyle::new(text_style.size.min(12.0), *colour), &[long, brief]);
         }
     }
@@ -205,15 +231,17 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
 }
 
 impl Shape {
-    /*>>new*/ fn of(frame: &Frame, column: Area, marked: Option<TaskId>) -> Self {
+    fn new(frame: &Frame, column: Area, marked: Option<TaskId>) -> Self {
         let width = (column.width * 0.8).min(column.width - 5.0).min(84.0);
         let worker_height = (column.height * 0.3).min(width.max(24.0)).min(64.0);
         let queue_bottom = column.height - worker_height;
         let longest = frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
         // The scale changes in round steps, so that the blocks do not jitter.
         let step = ticks::axis_max(longest.max(5) as f64) / 5.0;
-        let task_height = ((queue_bottom - LINE - 3.0).max(1.0) / ((longest.max(5) as f64 / step).ceil() * step)).min(width * 0.85);
-        Self { width, floor: queue_bottom, worker: worker_height, task: task_height, marked }
+        let task_height = ((queue_bottom - LINE_HEIGHT - 3.0).max(1.0)
+            / ((longest.max(5) as f64 / step).ceil() * step))
+            .min(width * 0.85);
+        Self { width, queue_bottom, worker_height, task_height, marked }
     }
 
     fn style(&self, task: &TaskView) -> Style {
@@ -228,20 +256,25 @@ impl Shape {
     fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else { return };
         let width = self.width * 0.82;
-        let top = self.floor - self.task * count as f64;
-        if self.task < 5.0 || count > 40 {
+        let top = self.queue_bottom - self.task_height * count as f64;
+        if self.task_height < 5.0 || count > 40 {
             svg.rect(
-                [-width / 2.0, top - 2.0, width, self.floor - top],
+                [-width / 2.0, top - 2.0, width, self.queue_bottom - top],
                 2.0,
                 Style::fill(Colour::class(first.class.0)).fill_opacity(0.5),
             );
         } else {
             for (index, task) in worker.queue.tasks.iter().enumerate() {
-                let block = [-width / 2.0, self.floor - self.task * (index + 1) as f64, width, self.task * 0.88 - 0.5];
-                svg.rect(block, (self.task / 6.0).min(5.0), self.style(task));
+                let block = [
+                    -width / 2.0,
+                    self.queue_bottom - self.task_height * (index + 1) as f64,
+                    width,
+                    self.task_height * 0.88 - 0.5,
+                ];
+                svg.rect(block, (self.task_height / 6.0).min(5.0), self.style(task));
             }
         }
-        let label_area = Area::around((0.0, top - 9.0), self.width + 8.0, LINE);
+        let label_area = Area::around((0.0, top - 9.0), self.width + 8.0, LINE_HEIGHT);
         centred_label(
             svg,
             label_area,
@@ -252,14 +285,14 @@ impl Shape {
 
     /// Draws the worker's box, with the remaining work of each running task.
     fn worker(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
-        let area = Area::new(-self.width / 2.0, self.floor, self.width, self.worker);
+        let area = Area::new(-self.width / 2.0, self.queue_bottom, self.width, self.worker_height);
         let is_absent = unavailable_reason(canvas.frame, worker).is_some();
         let style = if is_absent || worker.health == Health::Slow {
             Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)
         } else {
             Style::fill(Colour::Panel).edge(Colour::Strong, 1.0)
         };
-        let margin = self.width.min(self.worker) / 8.0;
+        let margin = self.width.min(self.worker_height) / 8.0;
         svg.rect(area, margin + 1.0, style);
         let inner = area.inset(margin, margin);
         let running = worker.running.len().min(8);
@@ -270,7 +303,7 @@ impl Shape {
             svg.rect(slot.split_top(done, 0.0).1, 3.0, self.style(task));
             let text_style = TextStyle::new(12.0, Colour::Text).bold().middle();
             if text_width(text_style, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
-                svg.haloed((slot.middle().0, slot.middle().1 + 4.0), text_style, Colour::Panel, &task.name);
+                svg.haloed_text((slot.middle().0, slot.middle().1 + 4.0), text_style, Colour::Panel, &task.name);
             }
         }
         if is_absent {

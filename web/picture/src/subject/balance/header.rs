@@ -35,7 +35,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
         arrow(svg, (band.x, y), (balancer_box.x - 2.0, y), Colour::Strong);
     }
     if let Some(pick) = recent.shown_pick(frame).filter(|_| !is_late_binding) {
-        let comparison = Reason::of(frame, canvas.lang, pick).comparison;
+        let comparison = Reason::new(frame, canvas.lang, pick).comparison;
         let chosen = frame.node_name(pick.node);
         let texts = if comparison.is_empty() {
             [format!("{} → {chosen}", frame.task_name(pick.task)), format!("→ {chosen}")]
@@ -65,7 +65,8 @@ fn balancer(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
     svg.rect(area, 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
     let (x, y) = area.middle();
     let is_large = area.height > 50.0;
-    let [title_size, subtitle_size] = if is_large { [17.0, 13.0] } else { [if area.width < 125.0 { 11.0 } else { 13.0 }, 11.0] };
+    let [title_size, subtitle_size] =
+        if is_large { [17.0, 13.0] } else { [if area.width < 125.0 { 11.0 } else { 13.0 }, 11.0] };
     let colour = if canary.is_some() { Colour::Class1 } else { Colour::Soft };
     label(
         svg,

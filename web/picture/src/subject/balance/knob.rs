@@ -37,7 +37,7 @@ pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&s
 /// Returns a knob for one parameter of the scenario's balancer, which leaves the other parameters unchanged.
 pub fn balancer_param_knob(scenario: &Scenario, label: &str, param: &str, presets: &[f64]) -> Option<Knob> {
     let policy = &scenario.policies.balance;
-    let to_json = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
+    let to_json = |value| serde_json::to_string(&with_param(policy, param, value)).unwrap_or_default();
     let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", to_json(value));
     Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
@@ -51,7 +51,7 @@ fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
 }
 
 /// Returns `policy` with `param` set to `value`. A parameter accepts either integers or reals, so both are tried.
-/*>>with_param*/ fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
+fn with_param<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
     let mut policy = policy.clone();
     let _ = policy.set(param, Value::Real(value)).or_else(|_| policy.set(param, Value::Integer(value as i64)));
     policy
@@ -68,7 +68,7 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let choice = |value| {
             let mut rules = rules.clone();
             let number = format_trimmed(value, 1);
-            rules.0[index] = with(rule, param, value);
+            rules.0[index] = with_param(rule, param, value);
             let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
         };
@@ -79,7 +79,12 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 fn choices_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let worker_count = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (scenario.policies.balance.key() == "power_of_d_choices").then(|| {
-        balancer_param_knob(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, worker_count])
+        balancer_param_knob(
+            scenario,
+            lang.translate(Text::BalanceKnobChoices),
+            "choices",
+            &[1.0, 2.0, 3.0, worker_count],
+        )
     })?
 }
 

@@ -39,17 +39,17 @@ struct Region<'a> {
 
 /// A label that still has to be placed in free space near a point.
 struct LabelRequest {
-anchor: Point,
-/// The distance between the label and `anchor`.
-gap: f64,
-lines: Vec<(TextStyle, String)>,
-/// The index of the labelled region, or `None` for the label of a link.
-region: Option<usize>,
+    anchor: Point,
+    /// The distance between the label and `anchor`.
+    gap: f64,
+    lines: Vec<(TextStyle, String)>,
+    /// The index of the labelled region, or `None` for the label of a link.
+    region: Option<usize>,
 }
 
 impl<'a> Map<'a> {
     /// Builds the map. Returns `None` unless the workers are in several regions and there are at most `REGIONS_MAX`.
-    /*>>from_frame*/ pub fn of(frame: &'a Frame) -> Option<Self> {
+    pub fn from_frame(frame: &'a Frame) -> Option<Self> {
         let session = frame.session();
         let mut regions = Vec::new();
         let scenario = session.scenario();
@@ -89,7 +89,12 @@ impl<'a> Map<'a> {
         let mut labels = Vec::new();
         let mut occupied: Vec<_> = points.iter().map(|at| Area::around(*at, 2.0 * radius, 2.0 * radius)).collect();
         for (from, region) in self.regions.iter().enumerate() {
-            labels.push(LabelRequest { anchor: points[from], gap: radius + 5.0, lines: self.lines(canvas, recent, from), region: Some(from) });
+            labels.push(LabelRequest {
+                anchor: points[from],
+                gap: radius + 5.0,
+                lines: self.lines(canvas, recent, from),
+                region: Some(from),
+            });
             for (to, &end) in points.iter().enumerate().filter(|(to, _)| *to != from) {
                 let share = self.share(recent, from, to);
                 let latency = self.latencies[from][to].map(format_duration);
@@ -107,7 +112,12 @@ impl<'a> Map<'a> {
                     labels.push(LabelRequest { anchor: midpoint, gap: 9.0, lines: lines.collect(), region: None });
                 } else if let Some(latency) = latency.filter(|_| from < to && self.share(recent, to, from) == 0.0) {
                     svg.line([start.0, start.1, end.0, end.1], Style::line(Colour::Strong, 1.0).dash("4 3"));
-                    labels.push(LabelRequest { anchor: midpoint, gap: 3.0, lines: vec![(TextStyle::new(11.0, Colour::Soft), latency)], region: None });
+                    labels.push(LabelRequest {
+                        anchor: midpoint,
+                        gap: 3.0,
+                        lines: vec![(TextStyle::new(11.0, Colour::Soft), latency)],
+                        region: None,
+                    });
                 }
             }
         }
@@ -132,10 +142,14 @@ impl<'a> Map<'a> {
         let region = &self.regions[index];
         let local_share = self.share(recent, index, index);
         let up = region.workers.iter().filter(|worker| unavailable_reason(canvas.frame, worker).is_none()).count();
-        let mut lines = vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
+        let mut lines =
+            vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).truncate(&region.name, 110.0))];
         if !region.classes.is_empty() {
             let text = if local_share > 0.0 { Text::BalanceStay } else { Text::BalanceClients };
-            lines.push((TextStyle::new(11.0, region.colour()).bold(), canvas.fill(text, &[&format_percent(local_share)])));
+            lines.push((
+                TextStyle::new(11.0, region.colour()).bold(),
+                canvas.fill(text, &[&format_percent(local_share)]),
+            ));
         }
         if !region.workers.is_empty() {
             let style = TextStyle::new(11.0, if up < region.workers.len() { Colour::Bad } else { Colour::Soft });
@@ -148,14 +162,16 @@ impl<'a> Map<'a> {
     fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
         let locations: Vec<Point> = self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
         let range = |coordinate: fn(&Point) -> f64| {
-            let (min, max) = locations.iter().map(coordinate).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
+            let (min, max) =
+                locations.iter().map(coordinate).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
             ((min + max) / 2.0, (max - min).max(1.0))
         };
         let (longitude, longitude_span) = range(|it| it.0);
         let (latitude, latitude_span) = range(|it| it.1);
         let scale = ((area.width - 90.0) / longitude_span).min((area.height * 0.9 - 40.0) / latitude_span);
         let (x, y) = area.middle();
-        let project = |location: Point| (x + (location.0 - longitude) * scale, y - 8.0 - (location.1 - latitude) * scale);
+        let project =
+            |location: Point| (x + (location.0 - longitude) * scale, y - 8.0 - (location.1 - latitude) * scale);
         for degrees in -18..=18 {
             let (x, y) = project((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0));
             let style = Style::line(Colour::Line, 1.0);
@@ -228,12 +244,15 @@ fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Co
     let dx = (to.0 - head_base.0) * 0.6;
     let dy = (to.1 - head_base.1) * 0.6;
     svg.line([from.0, from.1, head_base.0, head_base.1], Style::line(colour, thickness));
-    svg.polyline(&[(head_base.0 - dy, head_base.1 + dx), to, (head_base.0 + dy, head_base.1 - dx)], Style::fill(colour));
+    svg.polyline(
+        &[(head_base.0 - dy, head_base.1 + dx), to, (head_base.0 + dy, head_base.1 - dx)],
+        Style::fill(colour),
+    );
 }
 
 /// Draws as many lines of a label as fit, on the first free side of its anchor.
 fn draw_label(svg: &mut SvgBuilder, bounds: Area, request: &LabelRequest, occupied: &mut Vec<Area>) {
-let LabelRequest { anchor: (x, y), gap, lines, region } = request;
+    let LabelRequest { anchor: (x, y), gap, lines, region } = request;
     let outward = if *y < bounds.middle().1 - 10.0 { -1.0 } else { 1.0 };
     let sides =
         [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];
@@ -245,14 +264,20 @@ let LabelRequest { anchor: (x, y), gap, lines, region } = request;
             let x = area.x.min(bounds.right() - width).max(bounds.x);
             Area { x, y: area.y.min(bounds.bottom() - height).max(bounds.y), ..area }
         };
-        let Some(area) = sides.map(area_on_side).into_iter().find(|area| !occupied.iter().any(|it| it.meets(*area))) else {
+        let Some(area) = sides.map(area_on_side).into_iter().find(|area| !occupied.iter().any(|it| it.overlaps(*area)))
+        else {
             continue;
         };
         let key = region.map_or_else(|| format!("way-{}", occupied.len()), |index| format!("region-{index}"));
         occupied.push(area);
         return keyed_group(svg, &key, (0.0, 0.0), |svg| {
             for (line, (style, text)) in lines.iter().enumerate() {
-                svg.haloed((area.middle().0, area.y + 12.0 + 15.0 * line as f64), style.middle(), Colour::Panel, text);
+                svg.haloed_text(
+                    (area.middle().0, area.y + 12.0 + 15.0 * line as f64),
+                    style.middle(),
+                    Colour::Panel,
+                    text,
+                );
             }
         });
     }

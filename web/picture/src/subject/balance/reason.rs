@@ -23,7 +23,7 @@ pub struct Reason {
 type ComparisonTexts = (Text, Option<Text>, fn(Lang, i64) -> String);
 
 impl Reason {
-    /*>>new*/ pub fn of(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
+    pub fn new(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
         let key = pick.balancer.and_then(Balance::entry_at).map_or("", |entry| entry.key);
         let candidates = pick.candidates(frame);
         let names = [frame.task_name(pick.task), frame.node_name(pick.node)];
@@ -131,8 +131,13 @@ fn from_comparison(
     };
     let chosen_text = if sentence == Text::BalanceWentTie { labelled(chosen).1 } else { chosen_score.clone() };
     Some(Reason {
-        labels: [chosen, runner_up].into_iter().chain(others.iter().filter(|it| it.0 != runner_up.0)).map(labelled).collect(),
+        labels: [chosen, runner_up]
+            .into_iter()
+            .chain(others.iter().filter(|it| it.0 != runner_up.0))
+            .map(labelled)
+            .collect(),
         comparison: format!("{chosen_score} {sign} {runner_up_score}"),
-        sentence: lang.fill(sentence, &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up.0), &runner_up_score]),
+        sentence: lang
+            .fill(sentence, &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up.0), &runner_up_score]),
     })
 }

@@ -29,8 +29,16 @@ impl Pick {
     /// Returns the eligible workers that the balancer considered, with their scores. The chosen one comes first.
     pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
-        let eligible = trace.candidates(self.seq).filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
-        eligible.filter_map(|candidate| if let CandidateId::Node(node) = candidate.who { Some((node, candidate.score)) } else { None }).collect()
+        let eligible = trace
+            .candidates(self.seq)
+            .filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+        eligible
+            .filter_map(
+                |candidate| {
+                    if let CandidateId::Node(node) = candidate.who { Some((node, candidate.score)) } else { None }
+                },
+            )
+            .collect()
     }
 }
 
@@ -46,7 +54,7 @@ pub struct RecentPicks {
 }
 
 impl RecentPicks {
-    /*>>from_frame*/ pub fn of(frame: &Frame) -> Self {
+    pub fn from_frame(frame: &Frame) -> Self {
         let trace = frame.trace();
         let mut recent = Self::default();
         let mut failed = Vec::new();
@@ -61,7 +69,7 @@ impl RecentPicks {
             match event.kind {
                 EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
                 EventKind::TaskAssigned { task, node, why: reason, .. } => {
-                    recent.of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
+                    recent.picks_of_task(task).for_each(|later| later.from = later.from.or(Some(node)));
                     let balancer = if let Rule::Balance(index) = reason.rule { Some(index.into()) } else { None };
                     let class = frame.session().world().class_of(task).unwrap_or_default();
                     let seq = event.seq;
@@ -70,7 +78,7 @@ impl RecentPicks {
                     recent.picks.push(Pick { seq, at, task, class, node, balancer, from: None, has_failed });
                 }
                 EventKind::TaskArrived { task, class, .. } => {
-                    recent.of_task(task).for_each(|pick| pick.class = class);
+                    recent.picks_of_task(task).for_each(|pick| pick.class = class);
                     arrivals += 1;
                     first_arrival = event.at;
                 }
@@ -99,7 +107,7 @@ impl RecentPicks {
         self.picks.iter().filter(|pick| predicate(pick)).count()
     }
 
-    /*>>picks_of_task*/ fn of_task(&mut self, task: TaskId) -> impl Iterator<Item = &mut Pick> {
+    fn picks_of_task(&mut self, task: TaskId) -> impl Iterator<Item = &mut Pick> {
         self.picks.iter_mut().filter(move |pick| pick.task == task)
     }
 }

@@ -8,7 +8,7 @@ use switchyard::clock::{SECOND, Time};
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
-/*>>frame_at*/ fn at(scenario: &str, seconds: u64) -> Frame {
+fn frame_at(scenario: &str, seconds: u64) -> Frame {
     let mut player = player(scenario);
     player.seek(Time(seconds * SECOND));
     player.frame()
@@ -45,7 +45,7 @@ fn queue_lengths_match_the_trace() {
                 _ => {}
             }
         }
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, at)| at.0));
         for (node, count) in waiting.into_iter().enumerate() {
             let shown = drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
@@ -74,7 +74,7 @@ fn two_choices_caption_reports_the_task_counts() {
             }
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let caption = (PICTURE.caption)(frame, Lang::En).text;
         assert_eq!(drawn.texts_of("score-0"), vec![&*format!("held {count} ✓")]);
         assert_eq!(drawn.items_with_prefix("score-").len(), 2);
@@ -88,7 +88,7 @@ fn two_choices_caption_reports_the_task_counts() {
 fn central_queue_counts_all_waiting_tasks() {
     for_each_frame(&mut player("bursts"), 5, |frame| {
         let title = format!("Central queue: {}", frame.view.tally.waiting);
-        assert_eq!(Drawn::of(frame, Lang::En, DESKTOP_SIZE).texts_of("central"), [title]);
+        assert_eq!(Drawn::render(frame, Lang::En, DESKTOP_SIZE).texts_of("central"), [title]);
     });
 }
 
@@ -99,8 +99,8 @@ fn worker_faults_appear_in_picture_and_caption() {
         ("grey-node", 15, "ejected", "Ejected: w2."),
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {
-        let frame = at(scenario, seconds);
-        assert!(Drawn::of(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn), "{scenario}");
+        let frame = frame_at(scenario, seconds);
+        assert!(Drawn::render(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn), "{scenario}");
         assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");
     }
 }

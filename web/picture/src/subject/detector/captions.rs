@@ -19,10 +19,10 @@ use switchyard::world::UnitState;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
-    let caption = match (metrics.availability(), DetectorModel::of(frame).zip(metrics.detector())) {
-        (Some(metrics), _) => of_service(frame, lang, metrics),
+    let caption = match (metrics.availability(), DetectorModel::from_frame(frame).zip(metrics.detector())) {
+        (Some(metrics), _) => service_caption(frame, lang, metrics),
         (None, Some((model, metrics))) if frame.view.over => result(frame, lang, &model, metrics),
-        (None, Some((model, metrics))) => of_detector(frame, lang, &model, metrics),
+        (None, Some((model, metrics))) => detector_caption(frame, lang, &model, metrics),
         (None, None) => {
             StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), detail: String::new() }
         }
@@ -69,10 +69,10 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let world = recent_events::world(frame);
     let now = frame.view.now;
     match model.method {
-        Method::Swim => lang.fill(Text::DetectorSaySwim, &[&total, &count(Status::Suspect), &name, &dead]),
+        Method::Swim => lang.fill(Text::DetectorCaptionSwim, &[&total, &count(Status::Suspect), &name, &dead]),
         Method::Gossip => {
             let highest = opinions.iter().filter_map(Opinion::counter).max().unwrap_or(0);
-            lang.fill(Text::DetectorSayGossip, &[&name, &highest.to_string(), &dead, &total])
+            lang.fill(Text::DetectorCaptionGossip, &[&name, &highest.to_string(), &dead, &total])
         }
         Method::Heartbeats => {
             let last_heartbeat = world.silences(model.focus.id).last().map(|silence| silence[0].0);
@@ -80,33 +80,37 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
                 return lang.translate(Text::DetectorNoMonitor).to_owned();
             };
             lang.fill(
-                Text::DetectorSaySilent,
+                Text::DetectorCaptionSilent,
                 &[&name, &format_rounded(now.since(last_heartbeat)), &format_duration(deadline.since(last_heartbeat))],
             )
         }
     }
 }
 
-/*>>detector_caption*/ fn of_detector(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFigures) -> StageCaption {
+fn detector_caption(frame: &Frame, lang: Lang, model: &DetectorModel, metrics: &DetectorFigures) -> StageCaption {
     let now = frame.view.now;
     let name = truncate_name(&model.focus.name);
     let beliefs = beliefs(frame, lang, model);
-    let false_alarms_text = lang.fill(Text::DetectorSaySoFar, &[&metrics.false_alarms.to_string()]);
+    let false_alarms_text = lang.fill(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
     let fault = model.fault().filter(|fault| fault.to.is_none());
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
     if let Some(false_alarm) = model.verdicts.last().filter(|it| it.failed_at.is_none() && is_recent(it.from)) {
         let values = [truncate_name(&frame.node_name(false_alarm.node)), format_duration(false_alarm.silence)];
-        return StageCaption { text: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), detail: false_alarms_text };
+        return StageCaption {
+            text: lang.fill(Text::DetectorCaptionFalse, &[&values[0], &values[1]]),
+            detail: false_alarms_text,
+        };
     }
     let verdict = model.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed_at?)));
     match (fault, verdict) {
-        (Some(_), Some(after)) => {
-            StageCaption { text: lang.fill(Text::DetectorSayDead, &[&name, &format_duration(after)]), detail: beliefs }
-        }
+        (Some(_), Some(after)) => StageCaption {
+            text: lang.fill(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
+            detail: beliefs,
+        },
         (Some(fault), None) if !model.focus.suspected => {
             let summary = lang.fill(
-                Text::DetectorSayUndetected,
+                Text::DetectorCaptionUndetected,
                 &[&name, lang.translate(fault.kind), &format_rounded(now.since(fault.from))],
             );
             StageCaption { text: summary, detail: beliefs }
@@ -115,7 +119,7 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     }
 }
 
-/*>>service_caption*/ fn of_service(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> StageCaption {
+fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> StageCaption {
     let [measured, formula] = [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
         let summary = lang.fill(Text::DetectorServiceResult, &[&measured, &metrics.outages.to_string()]);
@@ -130,14 +134,19 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
     let units = units::all(frame);
     let [serving, needed] = units::serving_counts(frame, &units);
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
-    let [common_cause_failures, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
+    let [common_cause_failures, spares] =
+        [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let summary = match (metrics.up, matching(UnitState::TakingOver).next()) {
-        (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&truncate_name(&unit.worker.name)]),
-        (true, _) if common_cause_failures > 0 => lang.fill(Text::DetectorSaySurvives, &[&common_cause_failures.to_string(), &serving, &needed]),
-        (false, _) if common_cause_failures > 0 => lang.fill(Text::DetectorSayCommon, &[&common_cause_failures.to_string()]),
-        (false, _) => lang.fill(Text::DetectorSayOutage, &[&serving, &needed]),
-        (true, _) if spares == 0 => lang.fill(Text::DetectorSayUp, &[&serving, &needed]),
-        (true, _) => lang.fill(Text::DetectorSayUpSpares, &[&serving, &needed, &spares.to_string()]),
+        (false, Some(unit)) => lang.fill(Text::DetectorCaptionTakeover, &[&truncate_name(&unit.worker.name)]),
+        (true, _) if common_cause_failures > 0 => {
+            lang.fill(Text::DetectorCaptionSurvives, &[&common_cause_failures.to_string(), &serving, &needed])
+        }
+        (false, _) if common_cause_failures > 0 => {
+            lang.fill(Text::DetectorCaptionCommon, &[&common_cause_failures.to_string()])
+        }
+        (false, _) => lang.fill(Text::DetectorCaptionOutage, &[&serving, &needed]),
+        (true, _) if spares == 0 => lang.fill(Text::DetectorCaptionUp, &[&serving, &needed]),
+        (true, _) => lang.fill(Text::DetectorCaptionUpSpares, &[&serving, &needed, &spares.to_string()]),
     };
     let is_notable = |event: &&Event| match &event.kind {
         EventKind::Resilience(it) => matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. }),
@@ -151,7 +160,7 @@ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
         } else {
             lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()])
         };
-        lang.fill(Text::DetectorSayAgo, &[&ago, &sentence(frame, lang, &event)])
+        lang.fill(Text::DetectorCaptionAgo, &[&ago, &sentence(frame, lang, &event)])
     });
     StageCaption { text: summary, detail: detail.unwrap_or_default() }
 }
@@ -161,14 +170,20 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
         sentences.extend(
-            units::all(frame).iter().take(24).map(|unit| describe_state(&unit.worker.name, units::state_label(unit.state))),
+            units::all(frame)
+                .iter()
+                .take(24)
+                .map(|unit| describe_state(&unit.worker.name, units::state_label(unit.state))),
         );
-    } else if let Some(model) = DetectorModel::of(frame) {
+    } else if let Some(model) = DetectorModel::from_frame(frame) {
         let method_text =
             [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip][model.method as usize];
         sentences.extend([lang.fill(method_text, &[&format_duration(model.period)]), beliefs(frame, lang, &model)]);
         sentences.extend(
-            model.drawn_workers.iter().map(|it| describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)),
+            model
+                .drawn_workers
+                .iter()
+                .map(|it| describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)),
         );
     }
     sentences

@@ -17,7 +17,7 @@ type Point = (f64, f64);
 
 struct Circle<'a> {
     canvas: &'a Canvas<'a>,
-    /*>>model*/ watch: &'a DetectorModel<'a>,
+    model: &'a DetectorModel<'a>,
     /// The radius of a member's disc.
     radius: f64,
     /// Each member (`None` for the monitor) with its position.
@@ -42,7 +42,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     };
     let workers = model.drawn_workers.iter().enumerate().map(seat).map(|(id, at)| (canvas.frame.worker(id), at));
     let seats = [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
-    let mut circle = Circle { canvas, watch: model, radius, seats, label_areas: Vec::new() };
+    let mut circle = Circle { canvas, model, radius, seats, label_areas: Vec::new() };
     if !has_hub {
         let [left, top, a, b, diameter] = [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(number);
         svg.path(
@@ -58,7 +58,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     circle.steps(svg, &probe);
     let omitted = canvas.frame.view.workers.len() - model.drawn_workers.len();
     if omitted > 0 {
-        label(svg, (area.x, area.y + 11.0), small_style(), 70.0, &canvas.fill(Text::PictureMore, &[&omitted.to_string()]));
+        label(
+            svg,
+            (area.x, area.y + 11.0),
+            small_style(),
+            70.0,
+            &canvas.fill(Text::PictureMore, &[&omitted.to_string()]),
+        );
     }
 }
 
@@ -87,22 +93,22 @@ impl Circle<'_> {
     /// Draws an arrow for each contact between members in the current period, and the messages in flight.
     fn traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
         let now = self.canvas.frame.view.now;
-        let method = self.watch.method;
-        for worker in self.watch.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
+        let method = self.model.method;
+        for worker in self.model.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
             let [from, to] = self.segment([Some(worker.id), None]);
             let style = Style::line(Colour::Strong, 1.2);
             svg.line([from.0, from.1, to.0, to.1], if is_down(worker) { style.dash("2 5") } else { style });
-            svg.head(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
+            svg.arrowhead(from, to, if is_down(worker) { Colour::Line } else { Colour::Strong });
         }
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
-            if message.is_periodic() && now < message.sent + self.watch.period {
+            if message.is_periodic() && now < message.sent + self.model.period {
                 let colour = if method == Method::Gossip { Colour::Accent } else { Colour::Strong };
                 svg.line(
                     [from.0, from.1, to.0, to.1],
                     Style::line(colour, 1.5).opacity(if method == Method::Gossip { 1.0 } else { 0.4 }),
                 );
-                if message.is_lost { cross(svg, to) } else { svg.head(from, to, colour) }
+                if message.is_lost { cross(svg, to) } else { svg.arrowhead(from, to, colour) }
             }
             if now < message.due {
                 let at = lerp(from, to, now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64);
@@ -115,14 +121,16 @@ impl Circle<'_> {
     }
 
     fn probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
-        for (step, message) in steps.iter().enumerate().flat_map(|(step, messages)| messages.iter().map(move |it| (step, it))) {
+        for (step, message) in
+            steps.iter().enumerate().flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
+        {
             let [from, to] = self.segment([message.from, message.to]);
             let colour = if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
             svg.line(
                 [from.0, from.1, to.0, to.1],
                 Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" }),
             );
-            if message.is_lost { cross(svg, to) } else { svg.head(from, to, colour) }
+            if message.is_lost { cross(svg, to) } else { svg.arrowhead(from, to, colour) }
         }
     }
 
@@ -133,17 +141,17 @@ impl Circle<'_> {
         let first = if is_unanswered && !is_small { Text::DetectorStepSilent } else { Text::DetectorStepPing };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
-            let text = self.canvas.fill(text, &[&Font::bold(12.0).cut(&self.watch.focus.name, 50.0)]);
+            let text = self.canvas.fill(text, &[&Font::bold(12.0).truncate(&self.model.focus.name, 50.0)]);
             let colour = if step == 0 && is_unanswered { Colour::Bad } else { Colour::Accent };
             let text_style = TextStyle::new(12.0, colour).bold();
             let segments = steps[step].iter().map(|message| self.segment([message.from, message.to]));
             let points = segments.flat_map(|[from, to]| [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share)));
-            let mut candidates =
-                points.map(|at| Area::around(at, text_width(text_style, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
+            let mut candidates = points
+                .map(|at| Area::around(at, text_width(text_style, &text) + 14.0, if is_small { 17.0 } else { 22.0 }));
             let is_free = |area: &Area| {
                 area.x >= 0.0
                     && area.right() <= self.canvas.area.right()
-                    && !self.label_areas.iter().any(|it| it.meets(*area))
+                    && !self.label_areas.iter().any(|it| it.overlaps(*area))
             };
             if let Some(area) = candidates.find(is_free) {
                 svg.rect(area, area.height / 2.0, Style::fill(Colour::Panel).edge(colour, 1.3));
@@ -156,10 +164,12 @@ impl Circle<'_> {
     /// Returns the label below `member`, the label's style, and the elapsed fraction of the member's timeout.
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
         let canvas = self.canvas;
-        let focus = self.watch.focus;
+        let focus = self.model.focus;
         let world = recent_events::world(self.canvas.frame);
-        let labelled = |state_style: StateStyle, elapsed| Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed));
-        if self.watch.method == Method::Heartbeats {
+        let labelled = |state_style: StateStyle, elapsed| {
+            Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed))
+        };
+        if self.model.method == Method::Heartbeats {
             let worker = member?;
             let last_heartbeat = world.silences(worker.id).last().map(|silence| silence[0].0);
             let now = canvas.frame.view.now;
@@ -169,22 +179,32 @@ impl Circle<'_> {
         }
         if let Some(worker) = member.filter(|worker| is_down(worker)) {
             return labelled(
-                StateStyle { label: if worker.health == Health::Paused { Text::Paused } else { Text::Crashed }, colour: Colour::Bad, is_solid: true },
+                StateStyle {
+                    label: if worker.health == Health::Paused { Text::Paused } else { Text::Crashed },
+                    colour: Colour::Bad,
+                    is_solid: true,
+                },
                 0.0,
             );
         }
         let id = member.map(|worker| worker.id);
         let opinion = world.opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
-        let (short_label, state_style) = match (opinion.counter(), StateStyle::of(opinion.status(), self.watch.method)) {
-            (Some(count), state_style) if opinion.status() != Status::Confirm => (
-                canvas.fill(Text::DetectorCount, &[&count.to_string()]),
-                if opinion.timeout_fraction() < 0.4 { ALIVE } else { state_style },
-            ),
-            (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
-        };
-        let long_label = canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).cut(&focus.name, 30.0), &short_label]);
+        let (short_label, state_style) =
+            match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method)) {
+                (Some(count), state_style) if opinion.status() != Status::Confirm => (
+                    canvas.fill(Text::DetectorCount, &[&count.to_string()]),
+                    if opinion.timeout_fraction() < 0.4 { ALIVE } else { state_style },
+                ),
+                (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
+            };
+        let long_label =
+            canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label]);
         Some((
-            if text_width(state_style.text_style(), &long_label) <= 3.4 * self.radius { long_label } else { short_label },
+            if text_width(state_style.text_style(), &long_label) <= 3.4 * self.radius {
+                long_label
+            } else {
+                short_label
+            },
             state_style,
             opinion.timeout_fraction(),
         ))
@@ -198,7 +218,8 @@ impl Circle<'_> {
         let text_style = TextStyle::new((radius * if member.is_some() { 0.55 } else { 0.4 }).max(11.0), Colour::Text)
             .bold()
             .middle();
-        let width = if member.is_some() { 2.0 * radius } else { (text_width(text_style, name) + 10.0).max(2.0 * radius) };
+        let width =
+            if member.is_some() { 2.0 * radius } else { (text_width(text_style, name) + 10.0).max(2.0 * radius) };
         let tag = state.as_ref().map(|(text, state_style, _)| {
             Area::around(
                 (0.0, radius + 4.0),
@@ -210,7 +231,7 @@ impl Circle<'_> {
         self.label_areas.extend([disc].into_iter().chain(tag).map(|it| Area { x: it.x + at.0, y: it.y + at.1, ..it }));
         let style = match member {
             Some(worker) if is_down(worker) => Style::fill(Colour::Line).edge(Colour::Bad, 1.5).dash("4 3"),
-            Some(worker) if worker.id == self.watch.focus.id => {
+            Some(worker) if worker.id == self.model.focus.id => {
                 Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
             }
             _ => Style::fill(Colour::Panel).edge(Colour::Strong, 1.2),

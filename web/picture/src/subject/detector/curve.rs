@@ -28,7 +28,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         ),
         _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, format_seconds(values.duration("timeout").as_secs_f64())),
     };
-    let body = draw_title(svg, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&model.focus.name, 60.0)]));
+    let body = draw_title(svg, area, &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focus.name, 60.0)]));
     let silences = world.silences(model.focus.id);
     // Stop scrolling the axis soon after a missed deadline.
     let deadline = world.heartbeat_deadline(model.focus.id).unwrap_or(now);
@@ -46,7 +46,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     lanes::marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
     svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
-    svg.haloed(
+    svg.haloed_text(
         (inner.x + 4.0, y - 4.0),
         TextStyle::new(12.0, Colour::Text).bold(),
         Colour::Panel,

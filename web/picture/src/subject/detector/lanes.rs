@@ -33,7 +33,7 @@ const UNDETECTED: StateStyle = StateStyle { label: Text::DetectorUndetected, col
 const FALSE_ALARM: StateStyle = StateStyle { label: Text::DetectorFalseAlarm, colour: Colour::Bad, is_solid: true };
 
 impl StateStyle {
-    /*>>from_status*/ pub fn of(status: Status, method: Method) -> Self {
+    pub fn from_status(status: Status, method: Method) -> Self {
         match status {
             Status::Alive => ALIVE,
             Status::Suspect if method == Method::Gossip => NO_NEWS,
@@ -101,7 +101,9 @@ fn draw_intervals(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Sca
     let intervals: Vec<_> = intervals.collect();
     // Draw solid intervals last, because very short ones are widened.
     for is_solid in [false, true] {
-        for ((from, state_style), to) in intervals.iter().rev().take(INTERVALS_MAX).filter(|((_, state_style), _)| state_style.is_solid == is_solid) {
+        for ((from, state_style), to) in
+            intervals.iter().rev().take(INTERVALS_MAX).filter(|((_, state_style), _)| state_style.is_solid == is_solid)
+        {
             let x = scale.x(*from);
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
             svg.rect(bar, 0.0, state_style.style());
@@ -154,7 +156,8 @@ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale
             (x - width / 2.0).min(if occupied.x > x - 8.0 { occupied.x - width - 8.0 } else { x })
         };
         let label_area = Area::new(left.min(scale.area.right() - width), top - 16.0, width, 14.0);
-        let label_area = if label_area.meets(occupied) { Area { x: occupied.x - width - 8.0, ..label_area } } else { label_area };
+        let label_area =
+            if label_area.overlaps(occupied) { Area { x: occupied.x - width - 8.0, ..label_area } } else { label_area };
         if label_area.x >= scale.area.x - 4.0 {
             svg.text(label_area.x, top - 6.0, text_style, &text);
             occupied = label_area;
@@ -168,7 +171,8 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
         let opinion = world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
-        let changes = opinion.changes().iter().map(|(at, status)| (*at, StateStyle::of(*status, model.method)));
+        let changes =
+            opinion.changes().iter().map(|(at, status)| (*at, StateStyle::from_status(*status, model.method)));
         let name = member.map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name).to_owned();
         Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
@@ -178,7 +182,7 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
     let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
     let fault = model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
     let from = fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
-    let name = Font::bold(13.0).cut(&model.focus.name, 80.0);
+    let name = Font::bold(13.0).truncate(&model.focus.name, 80.0);
     let body = draw_title(svg, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
     let scale = draw(svg, canvas, ("opinions", &lanes), span, body.split_top(16.0, 0.0).1);
@@ -189,24 +193,29 @@ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, ar
 /// Draws the verdicts of the whole run, compared with the workers' actual states.
 pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     // The kinds of transition, which also index `state` below.
-const IS_DOWN: usize = 0;
-const IS_DECLARED_DEAD: usize = 1;
-let frame = canvas.frame; let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
+    const IS_DOWN: usize = 0;
+    const IS_DECLARED_DEAD: usize = 1;
+    let frame = canvas.frame;
+    let start = recent_events::window_start(canvas.frame, &canvas.frame.trace());
     let lane = |worker: &&WorkerView| {
         let faults = model.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (IS_DOWN, it.from, it.to));
-        let verdicts = model.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (IS_DECLARED_DEAD, it.from, it.to));
+        let verdicts =
+            model.verdicts.iter().filter(|it| it.node == worker.id).map(|it| (IS_DECLARED_DEAD, it.from, it.to));
         let ends =
             |(kind, from, to): (usize, Time, Option<Time>)| [Some((from, kind, true)), to.map(|to| (to, kind, false))];
         let mut transitions: Vec<_> = faults.chain(verdicts).flat_map(ends).flatten().collect();
         // A verdict that is older than the retained trace still applies.
-        let mut state = [false, worker.suspected && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD)];
+        let mut state =
+            [false, worker.suspected && !transitions.iter().any(|transition| transition.1 == IS_DECLARED_DEAD)];
         switchyard::order::sort_by_key(&mut transitions, |transition| (transition.0.0, 0));
         let mut changes = vec![(Time::ZERO, StateStyle::of_verdict(false, state[IS_DECLARED_DEAD]))];
         for (at, kind, is_active) in transitions {
             // A worker that recovers is considered dead a little longer, which is not a false alarm.
             let has_recovered = kind == IS_DOWN && !is_active && state[IS_DECLARED_DEAD];
             state[kind] = is_active;
-            changes.extend((!has_recovered).then(|| (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))));
+            changes.extend(
+                (!has_recovered).then(|| (at, StateStyle::of_verdict(state[IS_DOWN], state[IS_DECLARED_DEAD]))),
+            );
         }
         Lane { name: worker.name.clone(), changes }
     };

@@ -11,13 +11,13 @@ use switchyard::ids::NodeId;
 use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
-/*>>MANY_MEMBERS*/ const MANY: &str = "version: 1
+const MANY_MEMBERS: &str = "version: 1
 title: Many members
 until: 12s
 nodes: [{name: '<b>&a-member-with-a-very-long-name', count: 200}]
 policies: {detect: swim}
 script: [{at: 2s, crash: '<b>&a-member-with-a-very-long-name150'}]";
-/*>>SINGLE_WORKER*/ const ALONE: &str = "version: 1
+const SINGLE_WORKER: &str = "version: 1
 title: One worker that comes back, and no latency
 until: 30s
 nodes: [{count: 1}]
@@ -29,24 +29,28 @@ until: 20h
 nodes: [{count: 300, labels: {zone: a-zone-with-a-very-long-name}}, {count: 1}]
 redundancy: {needed: 280, mttf: 100h, repair: 1h, zone_mttf: 10h}";
 
-/*>>frame_at*/ fn at(player: &mut Player, millis: u64) -> Frame {
+fn frame_at(player: &mut Player, millis: u64) -> Frame {
     player.seek(Time(millis * 1_000));
     player.frame()
 }
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    assert_is_sound(PictureKind::Detector, &[MANY, ALONE, FLEET]);
+    assert_is_sound(PictureKind::Detector, &[MANY_MEMBERS, SINGLE_WORKER, FLEET]);
 }
 
 #[test]
 fn verdicts_match_the_detector_metrics() {
-    for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
+    for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", SINGLE_WORKER] {
         for_each_frame(&mut player(key), 9, |frame| {
-            let model = DetectorModel::of(frame).unwrap();
+            let model = DetectorModel::from_frame(frame).unwrap();
             let metrics = frame.view.metrics.detector().unwrap();
             let false_alarms = model.verdicts.iter().filter(|verdict| verdict.failed_at.is_none()).count() as u64;
-            assert_eq!([false_alarms, model.verdicts.len() as u64 - false_alarms], [metrics.false_alarms, metrics.detected], "{key}");
+            assert_eq!(
+                [false_alarms, model.verdicts.len() as u64 - false_alarms],
+                [metrics.false_alarms, metrics.detected],
+                "{key}"
+            );
             let caption = (PICTURE.caption)(frame, Lang::En).text;
             let focus = model.focus;
             assert!(!caption.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
@@ -60,8 +64,8 @@ fn monitor_label_matches_the_workers_suspected_flag() {
     for key in ["detect-swim", "detect-gossip"] {
         let mut player = player(key);
         for millis in [44_000, 30_000, 24_000, 20_500] {
-            let frame = at(&mut player, millis);
-            let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+            let frame = frame_at(&mut player, millis);
+            let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
             assert_eq!(
                 drawn.texts_of("member-0")[1] == "w3: dead",
                 frame.view.workers[2].suspected,
@@ -74,7 +78,7 @@ fn monitor_label_matches_the_workers_suspected_flag() {
 
 #[test]
 fn an_unanswered_ping_is_drawn_with_its_three_steps() {
-    let drawn = Drawn::of(&at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
+    let drawn = Drawn::render(&frame_at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
     let steps: Vec<_> = drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
     assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
 }
@@ -82,8 +86,8 @@ fn an_unanswered_ping_is_drawn_with_its_three_steps() {
 #[test]
 fn the_curve_meets_the_threshold_at_the_verdict() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
-        let frame = at(&mut player(key), 30_000);
-        let verdict = DetectorModel::of(&frame).unwrap().verdict().unwrap().from;
+        let frame = frame_at(&mut player(key), 30_000);
+        let verdict = DetectorModel::from_frame(&frame).unwrap().verdict().unwrap().from;
         let silences = recent_events::world(&frame).silences(NodeId(2));
         let (_, suspicion) = silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
@@ -94,7 +98,7 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
 fn unit_labels_match_the_view() {
     for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
         for_each_frame(&mut player(key), 24, |frame| {
-            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
             let view = frame.view.metrics.resilience.as_ref().unwrap();
             for worker in &frame.view.workers {
                 let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
@@ -110,7 +114,7 @@ fn unit_labels_match_the_view() {
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
-    for (key, scenario) in scenarios.filter(|(_, it)| PictureKind::of(it) == PictureKind::Detector) {
+    for (key, scenario) in scenarios.filter(|(_, it)| PictureKind::from_scenario(it) == PictureKind::Detector) {
         let result = |choice: &Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);

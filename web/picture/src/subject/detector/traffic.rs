@@ -71,16 +71,23 @@ pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
 pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + model.period;
-        let is_follow_up = |candidate: &&Message| candidate.kind == REQUEST && candidate.from == ping.from && period.contains(&candidate.sent);
+        let is_follow_up = |candidate: &&Message| {
+            candidate.kind == REQUEST && candidate.from == ping.from && period.contains(&candidate.sent)
+        };
         messages.iter().filter(is_follow_up).collect::<Vec<_>>()
     };
-    let pings =
-        || messages.iter().rev().filter(|candidate| candidate.kind == PING && candidate.is_periodic() && candidate.to == Some(model.focus.id));
+    let pings = || {
+        messages.iter().rev().filter(|candidate| {
+            candidate.kind == PING && candidate.is_periodic() && candidate.to == Some(model.focus.id)
+        })
+    };
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
         return Default::default();
     };
     let requests = requests(ping);
-    let is_indirect_ping = |candidate: &&Message| candidate.kind == PING && requests.iter().any(|request| Some(request.seq) == candidate.cause);
+    let is_indirect_ping = |candidate: &&Message| {
+        candidate.kind == PING && requests.iter().any(|request| Some(request.seq) == candidate.cause)
+    };
     let indirect = messages.iter().filter(is_indirect_ping).collect();
     [vec![ping], requests, indirect]
 }

@@ -32,7 +32,9 @@ pub struct Unit<'a> {
 pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
     let world = recent_events::world(frame);
     let with_state = frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
-    with_state.map(|(worker, (state, zone))| Unit { worker, state, zone: zone.unwrap_or_default().to_owned() }).collect()
+    with_state
+        .map(|(worker, (state, zone))| Unit { worker, state, zone: zone.unwrap_or_default().to_owned() })
+        .collect()
 }
 
 /// Returns the number of serving units and the number required, as strings.
@@ -112,7 +114,9 @@ fn zones<'a>(svg: &mut SvgBuilder, canvas: &Canvas, units: &'a [Unit<'a>], area:
         let columns = zone_units.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
         let cells = (0..columns * rows).map(|index| body.cell(index, [columns, rows], 6.0));
         tiles.extend(
-            zone_units.into_iter().zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
+            zone_units
+                .into_iter()
+                .zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
         );
     }
     tiles
@@ -173,8 +177,10 @@ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let lane = |name: &str, state_style| Lane { name: name.to_owned(), changes: vec![(Time::ZERO, state_style)] };
     let unit_lane =
         |(index, unit): (u32, &Unit)| lane(&unit.worker.name, if index < redundancy.needed { SERVING } else { idle });
-    let mut lanes: Vec<_> =
-        [lane(canvas.translate(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(unit_lane)).collect();
+    let mut lanes: Vec<_> = [lane(canvas.translate(Text::DetectorService), UP)]
+        .into_iter()
+        .chain((0..12).zip(&units).map(unit_lane))
+        .collect();
     let trace = frame.trace();
     for event in recent_events::events_since(frame, &trace, Time::ZERO) {
         let (index, state_style) = match event.kind {

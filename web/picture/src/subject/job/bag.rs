@@ -83,7 +83,7 @@ fn columns(model: &Model) -> Vec<Column> {
         let detail = session.task(id)?;
         let is_running = detail.node.and_then(|node| session.world().done(node, id)).is_some();
         let task = detail.task;
-        let state = State::of(Some(detail.status), is_running, true);
+        let state = State::from_status(Some(detail.status), is_running, true);
         Some(Column { task: Some(id), name: task.name, arrival: task.arrival, work: task.work, state })
     };
     let mut columns: Vec<_> = (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();

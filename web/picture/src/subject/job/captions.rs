@@ -18,7 +18,7 @@ use switchyard::trace::{Event, EventKind, Incident, JobEvent};
 const SENTENCES_MAX: usize = 16;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let model = Model::of(frame, lang);
+    let model = Model::new(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
         let summary = if model.done == model.total {
@@ -38,7 +38,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let model = Model::of(frame, lang);
+    let model = Model::new(frame, lang);
     let StageCaption { text: summary, detail } = caption(frame, lang);
     let line = |name: &str, state: &str| {
         lang.fill(Text::GraphLabel, &[&truncate_name(name), state]) + lang.translate(Text::FullStop)
@@ -48,9 +48,12 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         Shape::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
             sentences.push(lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]));
-            sentences.extend(
-                path.map(|(vertex, progress)| line(&vertex.name, lang.translate(State::of(progress.status, progress.running, progress.free).text()))),
-            );
+            sentences.extend(path.map(|(vertex, progress)| {
+                line(
+                    &vertex.name,
+                    lang.translate(State::from_status(progress.status, progress.running, progress.free).text()),
+                )
+            }));
         }
         Shape::Stages(batch) => {
             sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|stage| {
@@ -112,7 +115,9 @@ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> Str
     let name = truncate_name(&original.task.name);
     let original_progress = format_percent(original.progress());
     let Some(copy) = copy else {
-        return model.lang.fill(Text::JobStraggles, &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)]);
+        return model
+            .lang
+            .fill(Text::JobStraggles, &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)]);
     };
     let text = if copy.progress() > original.progress() { Text::JobCopyAhead } else { Text::JobCopyBehind };
     model.lang.fill(text, &[&name, &format_percent(copy.progress()), &original_progress])
@@ -126,7 +131,7 @@ fn verdict(model: &Model) -> String {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
         return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
     }
-    let recent = RecentBars::of(frame, usize::MAX, 1_000);
+    let recent = RecentBars::collect(frame, usize::MAX, 1_000);
     let Some(last) = recent.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
         return String::new();
     };

@@ -19,26 +19,30 @@ const BARS_MAX: usize = 280;
 const NODE_LANES_MAX: usize = 8;
 /// The maximum number of lanes in total.
 const LANES_MAX: usize = 64;
-/*>>LANE_HEIGHT_MIN*/ const LANE_MIN: f64 = 3.5;
+const LANE_HEIGHT_MIN: f64 = 3.5;
 /// The width of the metrics beside the lanes.
-/*>>SIDEBAR_WIDTH*/ const SIDE: f64 = 260.0;
-/*>>STRAGGLER_HEIGHT*/ const RACE: f64 = 68.0;
+const SIDEBAR_WIDTH: f64 = 260.0;
+const STRAGGLER_HEIGHT: f64 = 68.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(svg, area);
     let inner = draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let workers = &canvas.frame.view.workers;
     let body = inner.split_top(inner.height - 18.0, 0.0).0;
-    let offsets = lane_offsets(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
+    let offsets = lane_offsets(workers, ((body.height / LANE_HEIGHT_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
     let shown = &workers[..offsets.len() - 1];
     let pitch = body.height / offsets[offsets.len() - 1].max(1) as f64;
     let names: Vec<_> = shown.iter().map(node_label).collect();
-    let omitted_label = Some(workers.len() - shown.len()).filter(|count| *count > 0).map_or(String::new(), |count| format!("+{count}"));
+    let omitted_label =
+        Some(workers.len() - shown.len()).filter(|count| *count > 0).map_or(String::new(), |count| format!("+{count}"));
     let min_label_width = text_width(small_style(), &omitted_label) + 12.0;
-    let left =
-        names.iter().map(|name| text_width(heading_style(), name) + 8.0).fold(min_label_width, f64::max).min(0.32 * body.width);
+    let left = names
+        .iter()
+        .map(|name| text_width(heading_style(), name) + 8.0)
+        .fold(min_label_width, f64::max)
+        .min(0.32 * body.width);
     label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
-    let recent = RecentBars::of(canvas.frame, shown.len(), BARS_MAX);
+    let recent = RecentBars::collect(canvas.frame, shown.len(), BARS_MAX);
     let scale = Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
@@ -106,7 +110,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         (lang.translate(Text::JobIdle), format!("{idle} / {total}"))
     };
     let is_batch = matches!(model.shape, Shape::Stages(_));
-    if area.width < 800.0 || is_batch && area.height < 108.0 + RACE {
+    if area.width < 800.0 || is_batch && area.height < 108.0 + STRAGGLER_HEIGHT {
         let height = if !is_batch {
             18.0
         } else if area.height < 200.0 {
@@ -124,15 +128,15 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         }
         return rest;
     }
-    let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDE } else { 190.0 }, 24.0);
+    let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDEBAR_WIDTH } else { 190.0 }, 24.0);
     svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
     keyed_group(svg, "figure", (0.0, 0.0), |svg| headline_metric(svg, side, Colour::Text, [name, &value, ""]));
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(notes(svg, model, below), 12.0).1;
-    let count = model.stragglers.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
+    let count = model.stragglers.len().min(((below.height + 12.0) / (STRAGGLER_HEIGHT + 12.0)) as usize);
     for (index, straggler) in model.stragglers.iter().enumerate().take(count) {
         let cell = below.cell(index, [1, count], 12.0);
-        straggler::draw(svg, model, straggler, Area { height: cell.height.min(1.5 * RACE), ..cell });
+        straggler::draw(svg, model, straggler, Area { height: cell.height.min(1.5 * STRAGGLER_HEIGHT), ..cell });
     }
     rest
 }
@@ -180,7 +184,7 @@ fn bars(svg: &mut SvgBuilder, model: &Model, recent: &RecentBars, scale: Scale, 
             svg.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
         }
         // Tasks that need less than a processor share a lane, so label only one of them.
-        if labelled.iter().any(|other| other.meets(full_bar.inset(0.5, 0.5))) {
+        if labelled.iter().any(|other| other.overlaps(full_bar.inset(0.5, 0.5))) {
             continue;
         }
         labelled.push(full_bar);
@@ -232,7 +236,8 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
 
 /// Draws the projected end time of a straggler or its copy on `ahead`, the future part of its bar.
 fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
-    let mut runners = model.stragglers.iter().flat_map(|straggler| [Some(straggler.original), straggler.copy]).flatten();
+    let mut runners =
+        model.stragglers.iter().flat_map(|straggler| [Some(straggler.original), straggler.copy]).flatten();
     let Some(RunningTask { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
     let end = duration_label(end.since(Time::ZERO));
     centred_label(

@@ -26,11 +26,16 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
     let Some((layers, cell)) = fit_layout(vertices, area) else { return levels(svg, vertices, area) };
     let x = area.middle().0 - f64::from(layers.width) / 2.0;
     let y = area.middle().1 - f64::from(layers.height) / 2.0;
-    svg.moved(x, y, 1.0, |svg| {
+    svg.transformed(x, y, 1.0, |svg| {
         for line in layers.lines() {
-            let on_path = vertices[line.to].0.after.iter().map(|dependency| *dependency as usize).filter(|dependency| vertices[*dependency].0.critical);
-            let is_critical =
-                vertices[line.to].0.critical && on_path.max_by_key(|dependency| vertices[*dependency].0.level) == Some(line.from);
+            let on_path = vertices[line.to]
+                .0
+                .after
+                .iter()
+                .map(|dependency| *dependency as usize)
+                .filter(|dependency| vertices[*dependency].0.critical);
+            let is_critical = vertices[line.to].0.critical
+                && on_path.max_by_key(|dependency| vertices[*dependency].0.level) == Some(line.from);
             let style = if is_critical { Style::line(Colour::Bad, 2.5) } else { Style::line(Colour::Link, 1.0) };
             svg.path(&line.path, if state(&vertices[line.from]) == State::Done { style } else { style.dash("5 3") });
         }
@@ -40,7 +45,9 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
                 let label =
                     model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
                 match vertex.1.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
-                    Some(task) => button(svg, ClickAction::Task(task), &label, |svg| task_box(svg, model, vertex, cell)),
+                    Some(task) => {
+                        button(svg, ClickAction::Task(task), &label, |svg| task_box(svg, model, vertex, cell))
+                    }
                     None => task_box(svg, model, vertex, cell),
                 }
             });
@@ -49,20 +56,27 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
 }
 
 fn state((_, progress): &Vertex) -> State {
-    State::of(progress.status, progress.running, progress.free)
+    State::from_status(progress.status, progress.running, progress.free)
 }
 
 /// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large or its boxes would be too small.
 fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let dependencies = |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
-    let items: Vec<_> = vertices.iter().map(|vertex| Item { layer: vertex.0.level as usize, needs: dependencies(vertex) }).collect();
-    if Layers::slot_count(&items) + items.iter().map(|item| item.needs.len()).sum::<usize>() > PARTS_MAX {
+    let items: Vec<_> = vertices
+        .iter()
+        .map(|vertex| Item { layer: vertex.0.level as usize, dependencies: dependencies(vertex) })
+        .collect();
+    if Layers::slot_count(&items) + items.iter().map(|item| item.dependencies.len()).sum::<usize>() > PARTS_MAX {
         return None;
     }
     let count = items.iter().map(|item| item.layer + 1).max()?;
     let row_height = |layer: usize| {
-        let crossing_edges =
-            |item: &Item| item.needs.iter().filter(|dependency| items[**dependency].layer < layer && layer < item.layer).count();
+        let crossing_edges = |item: &Item| {
+            item.dependencies
+                .iter()
+                .filter(|dependency| items[**dependency].layer < layer && layer < item.layer)
+                .count()
+        };
         let lanes = f64::from(LANE) * items.iter().map(crossing_edges).sum::<usize>() as f64;
         (area.height - lanes) / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
@@ -79,14 +93,14 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
         rows: 1,
         is_vertical: false,
     };
-    (box_width >= 14.0 && cell.height >= 8.0).then(|| (Layers::of(&items, sizes), cell))
+    (box_width >= 14.0 && cell.height >= 8.0).then(|| (Layers::new(&items, sizes), cell))
 }
 
 fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     let state = state(vertex);
     let (task, progress) = vertex;
     let colour = state.draw(svg, area, if task.critical { Colour::Bad } else { Colour::Accent });
-    let name = Font::bold(14.0).cut(&task.name, area.width - 4.0);
+    let name = Font::bold(14.0).truncate(&task.name, area.width - 4.0);
     let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {
         let full_label = format!("{marked} · {}", duration_label(task.work));

@@ -11,7 +11,7 @@ use switchyard::view::{BatchView, Health, JobTask, TaskView, VertexProgress, Ver
 const VERTICES_MAX: usize = 1_000;
 /// The maximum number of nodes that are searched for stragglers.
 const NODES_MAX: usize = 256;
-/*>>STRAGGLERS_MAX*/ const RACES_MAX: usize = 8;
+const STRAGGLERS_MAX: usize = 8;
 
 pub type Vertex = (VertexView, VertexProgress);
 
@@ -54,7 +54,7 @@ pub struct Model<'a> {
 }
 
 impl<'a> Model<'a> {
-    /*>>new*/ pub fn of(frame: &'a Frame, lang: Lang) -> Self {
+    pub fn new(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
@@ -69,7 +69,8 @@ impl<'a> Model<'a> {
         let fastest = speeds().map(|(speed, _)| speed).fold(1e-3, f64::max);
         let work: f64 = tasks.iter().map(|task| task.work.0 as f64).sum();
         let earliest_task_ends = tasks.iter().map(|task| task.arrival.0 as f64 + task.work.0 as f64 / fastest);
-        let lower_bound = earliest_task_ends.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
+        let lower_bound =
+            earliest_task_ends.fold(work / speeds().map(|(speed, cpu)| speed * cpu).sum::<f64>().max(1e-3), f64::max);
         let long_threshold =
             Duration(if tasks.is_empty() { u64::MAX } else { (2.0 * work / tasks.len() as f64) as u64 });
         let listed: usize = session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
@@ -126,17 +127,18 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
             Some(RunningTask { task, member, node: worker.id, end })
         }));
     }
-    let copies: Vec<_> = running.iter().filter(|it| it.member.is_copy()).take(RACES_MAX).copied().collect();
+    let copies: Vec<_> = running.iter().filter(|it| it.member.is_copy()).take(STRAGGLERS_MAX).copied().collect();
     let copy_index =
-        |original: &RunningTask<'_>| copies.iter().position(|copy| copy.member.place() == original.member.place());
+        |original: &RunningTask<'_>| copies.iter().position(|copy| copy.member.indices() == original.member.indices());
     let originals = running.iter().filter(|it| !it.member.is_copy());
     let candidates = originals.map(|it| Straggler { original: *it, copy: copy_index(it).map(|index| copies[index]) });
-    let mut stragglers: Vec<_> = candidates.filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0).collect();
+    let mut stragglers: Vec<_> =
+        candidates.filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0).collect();
     // The top bit puts tasks with a copy first; the other bits sort by descending end time.
     let order = |straggler: &Straggler| {
         (u64::from(straggler.copy.is_none()) << 63 | (u64::MAX >> 1).saturating_sub(straggler.original.end.0), 0)
     };
     switchyard::order::sort_by_key(&mut stragglers, order);
-    stragglers.truncate(RACES_MAX);
+    stragglers.truncate(STRAGGLERS_MAX);
     stragglers
 }

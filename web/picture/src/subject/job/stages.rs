@@ -73,7 +73,8 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
             if is_done { Colour::Good } else { Colour::Text },
         );
         let (above, below) = barrier.inset(0.0, 9.0).split_top(20.0, 0.0);
-        let has_output = model.frame.session().scenario().batch.iter().any(|it| it.jobs[0].stages[stage_index].output > 0.0);
+        let has_output =
+            model.frame.session().scenario().batch.iter().any(|it| it.jobs[0].stages[stage_index].output > 0.0);
         let title = if is_last {
             Text::JobResult
         } else if has_output {
@@ -92,8 +93,10 @@ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
 fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &BatchStageView), area: Area) -> Area {
     let session = model.frame.session();
     let count = stage.tasks as usize;
-    let stragglers = || model.stragglers.iter().filter(|straggler| straggler.original.member.place()[STAGE_INDEX] == stage_index);
-    let is_slow = |index: &usize| stragglers().any(|straggler| straggler.original.member.place()[TASK_INDEX] == *index);
+    let stragglers =
+        || model.stragglers.iter().filter(|straggler| straggler.original.member.indices()[STAGE_INDEX] == stage_index);
+    let is_slow =
+        |index: &usize| stragglers().any(|straggler| straggler.original.member.indices()[TASK_INDEX] == *index);
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
     let note = if slow.is_empty() { String::new() } else { model.lang.fill(Text::JobSlow, &[&slow.join(", ")]) };
     let grid = draw_title(
@@ -103,11 +106,12 @@ fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &Bat
         (&note, Colour::Bad),
     );
     let mut states = vec![State::Held; count];
-    for member in session.world().job_tasks().filter(|member| member.place()[STAGE_INDEX] == stage_index) {
+    for member in session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index) {
         let is_running = model.frame.view.workers.iter().flat_map(|it| &it.running).any(|task| task.id == member.id());
         // The simulator discards a task some time after it has ended.
-        let task_state = session.task(member.id()).map_or(State::Done, |it| State::of(Some(it.status), is_running, true));
-        let state = &mut states[member.place()[TASK_INDEX]];
+        let task_state =
+            session.task(member.id()).map_or(State::Done, |it| State::from_status(Some(it.status), is_running, true));
+        let state = &mut states[member.indices()[TASK_INDEX]];
         if !member.is_copy() || task_state == State::Done {
             *state = task_state;
         }
@@ -115,14 +119,17 @@ fn tiles(svg: &mut SvgBuilder, model: &Model, (stage_index, stage): (usize, &Bat
     let rows = ((count as f64 * grid.height / grid.width.max(1.0)).sqrt().round() as usize).clamp(1, count.max(1));
     for (index, state) in states.into_iter().enumerate() {
         let cell = grid.cell(index, [count.div_ceil(rows), rows], if grid.width < 300.0 { 2.0 } else { 4.0 });
-        let straggler = stragglers().find(|straggler| straggler.original.member.place()[TASK_INDEX] == index);
+        let straggler = stragglers().find(|straggler| straggler.original.member.indices()[TASK_INDEX] == index);
         let draw = |svg: &mut SvgBuilder| {
             let tile_area = Area { x: 0.0, y: 0.0, ..cell };
-            let colour = state.draw(svg, tile_area, if straggler.is_some() { Colour::Bad } else { stage_colour(stage.class) });
+            let colour =
+                state.draw(svg, tile_area, if straggler.is_some() { Colour::Bad } else { stage_colour(stage.class) });
             centred_label(svg, tile_area, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
         };
         keyed_group(svg, &format!("tile-{state:?}-{stage_index}-{index}"), (cell.x, cell.y), |svg| match straggler {
-            Some(straggler) => button(svg, ClickAction::Task(straggler.original.task.id), &straggler.original.task.name, draw),
+            Some(straggler) => {
+                button(svg, ClickAction::Task(straggler.original.task.id), &straggler.original.task.name, draw)
+            }
             None => draw(svg),
         });
     }
@@ -136,11 +143,16 @@ fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
     let stages = || batch.jobs.iter().flat_map(|job| job.stages.iter().map(move |stage| (job, stage)));
     let is_over = |job: &BatchJobView| matches!(job.status, BatchStatus::Done | BatchStatus::Failed);
     let finished_count = stages().take_while(|(job, stage)| is_over(job) || stage.done == stage.tasks).count();
-    let shown: Vec<_> = stages().skip(finished_count.min(stages().count().saturating_sub(max_rows))).take(max_rows).collect();
+    let shown: Vec<_> =
+        stages().skip(finished_count.min(stages().count().saturating_sub(max_rows))).take(max_rows).collect();
     let titles = shown.iter().map(|(job, stage)| {
         let stage_name = model.frame.class_name(model.lang, stage.class);
         let job = class_name(model.lang, &session.scenario().title, &job.name);
-        title(model, &if batch.jobs.len() > 1 && job != stage_name { format!("{job}/{stage_name}") } else { stage_name }, stage)
+        title(
+            model,
+            &if batch.jobs.len() > 1 && job != stage_name { format!("{job}/{stage_name}") } else { stage_name },
+            stage,
+        )
     });
     let titles: Vec<_> = titles.collect();
     let left =

@@ -13,12 +13,15 @@ use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area: Area) {
     let lang = model.lang;
     if area.height >= 54.0 {
-        let title = lang
-            .fill(if straggler.copy.is_some() { Text::JobRace } else { Text::JobStraggler }, &[&straggler.original.task.name]);
+        let title = lang.fill(
+            if straggler.copy.is_some() { Text::JobRace } else { Text::JobStraggler },
+            &[&straggler.original.task.name],
+        );
         label(svg, (area.x, area.y + 12.0), TextStyle { colour: Colour::Text, ..heading_style() }, area.width, &title);
         area = area.split_top(19.0, 0.0).1;
     }
-    let sides = [(Some(straggler.original), Text::JobOriginalOn, Colour::Bad), (straggler.copy, Text::JobCopyOn, Colour::Good)];
+    let sides =
+        [(Some(straggler.original), Text::JobOriginalOn, Colour::Bad), (straggler.copy, Text::JobCopyOn, Colour::Good)];
     for (row, (runner, text, colour)) in sides.into_iter().enumerate() {
         let (left, bar) = area.cell(row, [1, 2], 4.0).split_left(108.0, 4.0);
         let position = (left.x, left.middle().1 + 4.0);

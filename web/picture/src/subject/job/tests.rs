@@ -7,14 +7,14 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 
-/*>>frame_at*/ fn at(key: &str, seconds: u64) -> Frame {
+fn frame_at(key: &str, seconds: u64) -> Frame {
     let mut player = player(key);
     player.seek(Time::NEVER);
     player.seek(Time(seconds * 1_000_000));
     player.frame()
 }
 
-/*>>caption_text*/ fn said(frame: &Frame) -> String {
+fn caption_text(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
@@ -40,7 +40,7 @@ fn picture_is_legible_for_every_scenario() {
 fn tiles_are_the_tasks_of_the_run() {
     for key in ["mapreduce", "bags-min-min", "longest-first"] {
         for_each_frame(&mut player(key), 12, |frame| {
-            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
             let view = &frame.view;
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
             let copies: u32 = stages.map(|stage| stage.copies).sum();
@@ -57,7 +57,7 @@ fn tiles_are_the_tasks_of_the_run() {
 #[test]
 fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
     for_each_frame(&mut player("graph-heft"), 6, |frame| {
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let boxes = drawn.items_with_prefix("vertex-");
         for (vertex, (_, position)) in frame.session().graph().iter().zip(&boxes) {
             assert!(vertex.after.iter().all(|dependency| boxes[*dependency as usize].1.0 < position.0));
@@ -70,12 +70,12 @@ fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
 
 #[test]
 fn the_copy_races_the_straggler() {
-    let frame = at("mapreduce", 138);
-    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+    let frame = frame_at("mapreduce", 138);
+    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
-    assert_eq!(said(&frame), "The copy of map-50 has overtaken the original: 71 % against 23 %.");
-    assert_eq!(said(&at("mapreduce", 420)), "76 of 76 tasks are done. The makespan is 206 s.");
+    assert_eq!(caption_text(&frame), "The copy of map-50 has overtaken the original: 71 % against 23 %.");
+    assert_eq!(caption_text(&frame_at("mapreduce", 420)), "76 of 76 tasks are done. The makespan is 206 s.");
 }
 
 #[test]
@@ -83,8 +83,8 @@ fn picture_is_the_same_after_rewinding() {
     let mut forward = player("mapreduce");
     forward.seek(Time(100_000_000));
     assert_eq!(
-        Drawn::of(&forward.frame(), Lang::En, DESKTOP_SIZE),
-        Drawn::of(&at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
+        Drawn::render(&forward.frame(), Lang::En, DESKTOP_SIZE),
+        Drawn::render(&frame_at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
     );
 }
 
@@ -95,7 +95,7 @@ fn the_knob_changes_the_makespan() {
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
-            said(&player.frame())
+            caption_text(&player.frame())
         };
         let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");

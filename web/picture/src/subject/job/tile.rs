@@ -18,7 +18,7 @@ pub enum State {
 }
 
 impl State {
-    /*>>from_status*/ pub fn of(status: Option<TaskStatus>, is_running: bool, is_unblocked: bool) -> Self {
+    pub fn from_status(status: Option<TaskStatus>, is_running: bool, is_unblocked: bool) -> Self {
         match status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,

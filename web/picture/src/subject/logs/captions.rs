@@ -15,19 +15,19 @@ use switchyard::view::Health;
 use switchyard_diagram::svg::Colour;
 
 /// The number of entries by which a follower may lag under a workload without being reported as behind.
-/*>>NORMAL_LAG*/ const LAG_USUAL: u64 = 8;
+const NORMAL_LAG: u64 = 8;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let view = &frame.view;
-    let logs = Logs::of(frame, &session);
+    let logs = Logs::new(frame, &session);
     if let Some(caption) = violation(frame, lang, &logs) {
         return caption;
     }
     let commit = logs.rows.iter().map(|row| row.commit).fold(view.control_tally.entries, u64::max);
     let has_committed_entries = |row: &&Row| row.last >= commit && row.conflict.is_none_or(|first| first > commit);
-    let counts =
-        [logs.rows.iter().filter(has_committed_entries).count() as u64, logs.rows.len() as u64, commit].map(|it| it.to_string());
+    let counts = [logs.rows.iter().filter(has_committed_entries).count() as u64, logs.rows.len() as u64, commit]
+        .map(|it| it.to_string());
     let with_counts = |text| lang.fill(text, &[&counts[0], &counts[1], &counts[2]]);
     let first_note_in = |target_colour: Colour| {
         let notes = logs.rows.iter().map(|row| (row, note(frame, lang, &logs, row)));
@@ -36,16 +36,17 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             .map(|(row, (_, note))| lang.fill(Text::LogsOf, &[&row.node.name, &note]))
             .next()
     };
-    let detail = first_note_in(Colour::Bad).or_else(|| first_note_in(Colour::Good)).or_else(|| first_note_in(Colour::Text));
+    let detail =
+        first_note_in(Colour::Bad).or_else(|| first_note_in(Colour::Good)).or_else(|| first_note_in(Colour::Text));
     if view.over {
         let unfinished = (frame.side == StageSide::Shown).then(|| session.world().progress().unfinished).flatten();
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
         return StageCaption { text: with_counts(Text::LogsEnd), detail: detail.unwrap_or_default() };
     }
     let summary = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
-        Some(leader) => lang.fill(Text::LogsSaysCommitted, &[&leader.node.name, &leader.commit.to_string()]),
-        None if commit == 0 => lang.translate(Text::LogsSaysStart).to_owned(),
-        None => lang.fill(Text::LogsSaysLeaderless, &[&counts[2]]),
+        Some(leader) => lang.fill(Text::LogsCaptionCommitted, &[&leader.node.name, &leader.commit.to_string()]),
+        None if commit == 0 => lang.translate(Text::LogsCaptionStart).to_owned(),
+        None => lang.fill(Text::LogsCaptionLeaderless, &[&counts[2]]),
     });
     StageCaption {
         text: summary,
@@ -55,8 +56,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
-    let vocabulary = Vocabulary::of(&frame.view, lang);
-    let logs = Logs::of(frame, &session);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
+    let logs = Logs::new(frame, &session);
     let row = |row: &Row| {
         let [last, durable, commit] = [row.last, row.durable, row.commit].map(|index| index.to_string());
         let note = note(frame, lang, &logs, row).1;
@@ -67,18 +68,21 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let violation = frame.view.broken?;
-    let vocabulary = Vocabulary::of(&frame.view, lang);
+    let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let description = match logs.violation_range {
         Some((first, last)) if logs.is_lost && first < last => {
-            let values =
-                [frame.replica_name(violation.replica), vocabulary.term_label(violation.term), range_label(lang, first, last)];
-            vocabulary.fill(Text::LogsSaysLost, &[&values[0], &values[1], &values[2]])
+            let values = [
+                frame.replica_name(violation.replica),
+                vocabulary.term_label(violation.term),
+                range_label(lang, first, last),
+            ];
+            vocabulary.fill(Text::LogsCaptionLost, &[&values[0], &values[1], &values[2]])
         }
         _ => describe_violation(frame, lang, &violation),
     };
     let property = || lang.fill(Text::LogsProperty, &[lang.translate(invariant_text(violation.invariant))]);
     let detail = broken_assumptions(frame, lang).into_iter().next().unwrap_or_else(property);
-    Some(StageCaption { text: lang.fill(Text::LogsSaysViolated, &[&description]), detail })
+    Some(StageCaption { text: lang.fill(Text::LogsCaptionViolated, &[&description]), detail })
 }
 
 /// Describes the most important recent event. In a run without a workload little else happens, so the last event stays in the caption.
@@ -94,7 +98,7 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
         && let Why::CommitHeldBack { quorum_index, entry_term, term } = **note
     {
         let [index, old, current] = [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
-        return Some(lang.fill(Text::LogsSaysHeld, &[&frame.replica_name(id), &index, &old, &current]));
+        return Some(lang.fill(Text::LogsCaptionHeld, &[&frame.replica_name(id), &index, &old, &current]));
     }
     Some(headline(frame, lang, event))
 }
@@ -153,7 +157,7 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
     };
     // The view service and the spares of primary-backup keep no log.
     let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last > 0);
-    let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { LAG_USUAL };
+    let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { NORMAL_LAG };
     match (damage, logs.peer(row).map(|peer| peer.flow), row.conflict, leader, row.repaired) {
         (Some(damage), ..) => (Colour::Bad, damage),
         (_, Some(Flow::Snapshot { received, bytes: total }), .., Some(leader), _)
@@ -168,7 +172,9 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, Strin
         (.., Some(leader), _) if row.last + allowed_lag < leader.snapshot_index => {
             (Colour::Text, with_number(Text::LogsNeedsSnapshot, row.last + 1))
         }
-        (.., Some(leader), _) if row.last + allowed_lag < leader.last => (Colour::Text, with_number(Text::LogsBehind, row.last + 1)),
+        (.., Some(leader), _) if row.last + allowed_lag < leader.last => {
+            (Colour::Text, with_number(Text::LogsBehind, row.last + 1))
+        }
         (.., Some((index, from))) => {
             (Colour::Good, lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]))
         }

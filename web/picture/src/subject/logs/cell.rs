@@ -63,7 +63,13 @@ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
     }
     let snapshot_end = if store == Store::Disk { row.snapshot_index.min(row.confirmed) } else { row.snapshot_index };
     if table.x_after(snapshot_end) > area.x {
-        snapshot(svg, table, row, store, Area { width: table.x_after(snapshot_end) - area.x, ..area }.inset(margin, margin));
+        snapshot(
+            svg,
+            table,
+            row,
+            store,
+            Area { width: table.x_after(snapshot_end) - area.x, ..area }.inset(margin, margin),
+        );
     }
     for (column, (first, last)) in table.columns.iter().enumerate().filter(|(_, (_, last))| *last > snapshot_end) {
         // A column that spans several indexes shows its first entry. If the snapshot covers part of it, only its right half is used.
@@ -111,7 +117,12 @@ fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block:
     let (opacity, foreground) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
     svg.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(opacity));
     let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
-    centred_label(svg, block, TextStyle::new(12.0, foreground).bold(), &[&long_label, table.canvas.translate(Text::LogsSnapshot)]);
+    centred_label(
+        svg,
+        block,
+        TextStyle::new(12.0, foreground).bold(),
+        &[&long_label, table.canvas.translate(Text::LogsSnapshot)],
+    );
 }
 
 fn colour(table: &Table, cell: Cell) -> Colour {

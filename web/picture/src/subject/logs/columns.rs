@@ -6,7 +6,7 @@ use super::model::Logs;
 pub type Column = (u64, u64);
 
 /// Returns at most `max_columns` columns that cover every index from 1 to the end of the longest log.
-/*>>choose*/ pub fn of(logs: &Logs, max_columns: usize) -> Vec<Column> {
+pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     let last_index = logs.last_index.max(logs.violation_range.map_or(0, |(_, last)| last));
     if last_index <= max_columns as u64 {
         return (1..=(last_index + 1).max(4).min(max_columns as u64)).map(|index| (index, index)).collect();
@@ -24,8 +24,12 @@ pub type Column = (u64, u64);
     let early_anchors = || anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index);
     let neighbours = early_anchors().map(|index| index + 1).chain(early_anchors().map(|index| index - 1));
     let mut shown = vec![last_index];
-    for index in
-        anchors.iter().copied().chain(neighbours).chain((1..=last_index).rev().take(max_columns)).filter(|it| (1..last_index).contains(it))
+    for index in anchors
+        .iter()
+        .copied()
+        .chain(neighbours)
+        .chain((1..=last_index).rev().take(max_columns))
+        .filter(|it| (1..last_index).contains(it))
     {
         let Err(position) = shown.binary_search(&index) else { continue };
         shown.insert(position, index);

@@ -49,7 +49,7 @@ pub struct Row<'a> {
 }
 
 impl<'a> Logs<'a> {
-    /*>>new*/ pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
+    pub fn new(frame: &'a Frame, session: &'a Session) -> Self {
         let view = &frame.view;
         let world = session.world();
         let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
@@ -64,7 +64,7 @@ impl<'a> Logs<'a> {
         };
         for row_index in 0..logs.rows.len() {
             logs.rows[row_index].conflict = logs.conflict(row_index);
-logs.rows[row_index].once_confirmed = logs.once_confirmed(row_index);
+            logs.rows[row_index].once_confirmed = logs.once_confirmed(row_index);
         }
         frame.trace().until(view.next).rev().take(LOOK_BACK).for_each(|event| logs.note_repair(event));
         logs

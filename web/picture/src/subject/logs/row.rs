@@ -1,9 +1,9 @@
 //! Draws one node's row in the table of replicated logs: its label, its strips of cells, its commit mark and a note.
 
+use super::captions;
 use super::cell::{self, Store};
 use super::grid::Table;
 use super::model::Row;
-use super::captions;
 use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::ClickAction;
 use crate::subject::canvas::{button, keyed_group};
@@ -12,7 +12,7 @@ use switchyard::consensus::{Flow, Role};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The height of a line of text.
-/*>>LINE_HEIGHT*/ const LINE: f64 = 17.0;
+const LINE_HEIGHT: f64 = 17.0;
 
 /// Draws the row's cells in `area`, and its label and note around them.
 pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
@@ -21,25 +21,32 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     let has_marks = area.height >= 44.0;
     let has_note = canvas.area.width < 900.0 && area.height >= 112.0;
     let lines = [has_title, has_marks, has_note].into_iter().filter(|has| *has).count() as f64;
-    let free_height = area.height - LINE * lines - (0.1 * area.height).min(if has_title { 10.0 } else { 24.0 });
+    let free_height = area.height - LINE_HEIGHT * lines - (0.1 * area.height).min(if has_title { 10.0 } else { 24.0 });
     let height = free_height.min(if table.is_split { 112.0 } else { 56.0 });
-    let y = area.y + (area.height - height - LINE * lines) / 2.0 + if has_title { LINE + 2.0 } else { 0.0 };
+    let y =
+        area.y + (area.height - height - LINE_HEIGHT * lines) / 2.0 + if has_title { LINE_HEIGHT + 2.0 } else { 0.0 };
     let strips = Area { y, height, ..area };
     let stores: &[Store] = if table.is_split { &[Store::Memory, Store::Disk] } else { &[Store::Both] };
     for (index, store) in stores.iter().enumerate() {
         cell::strip(svg, table, row, *store, strips.cell(index, [1, stores.len()], 2.0));
     }
     let label_area = if has_title {
-        Area::new(0.0, y - LINE - 2.0, area.right(), LINE)
+        Area::new(0.0, y - LINE_HEIGHT - 2.0, area.right(), LINE_HEIGHT)
     } else {
         Area { x: 0.0, width: area.x, ..strips }
     };
     button(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| draw_node_label(svg, table, row, label_area));
-    marks(svg, table, row, strips, if has_marks { LINE } else { 0.0 });
+    marks(svg, table, row, strips, if has_marks { LINE_HEIGHT } else { 0.0 });
     let (colour, note) = captions::note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
         let x = if canvas.is_narrow() { 0.0 } else { area.x };
-        label(svg, (x, strips.bottom() + 2.0 * LINE - 5.0), TextStyle::new(12.0, colour), area.right() - x, &note);
+        label(
+            svg,
+            (x, strips.bottom() + 2.0 * LINE_HEIGHT - 5.0),
+            TextStyle::new(12.0, colour),
+            area.right() - x,
+            &note,
+        );
     } else if canvas.area.width >= 900.0 {
         let size = if area.height > 100.0 { 14.0 } else { 12.0 };
         let max_lines = (((area.height - 14.0) / (size + 4.0)) as usize).clamp(1, 4);
@@ -63,17 +70,26 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     let style = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
     let is_large = radius > 22.0;
     let x = if canvas.is_narrow() { 11.0 } else { 28.0 };
-    svg.rect(Area { width: label_area.width.min(150.0), ..label_area }, 0.0, Style::fill(Colour::Panel).fill_opacity(0.0));
+    svg.rect(
+        Area { width: label_area.width.min(150.0), ..label_area },
+        0.0,
+        Style::fill(Colour::Panel).fill_opacity(0.0),
+    );
     svg.circle(x, y, radius, style);
     let is_leader = node.replica.role == Role::Leader && !row.is_down();
     if is_leader {
         let crown = if node.stale { Style::line(colour, 1.2) } else { style };
         let draw = |svg: &mut SvgBuilder| svg.path("M-7 0L-8 -9L-3.5 -5L0 -11L3.5 -5L8 -9L7 0Z", crown);
-        svg.moved(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
+        svg.transformed(x, y - radius - 1.0, (radius / 20.0).max(0.6), draw);
     }
     let term = vocabulary.term_label(node.replica.current_term);
     let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold();
-    centred_label(svg, Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0), term_style, &[&term]);
+    centred_label(
+        svg,
+        Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0),
+        term_style,
+        &[&term],
+    );
     if is_large {
         centred_label(
             svg,
@@ -88,7 +104,13 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     if canvas.is_narrow() || label_area.height < 28.0 {
         let compact_name_style = TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
         label(svg, (left, y + 4.5), compact_name_style, 28.0, &node.name);
-        label(svg, (left + 28.0, y + 4.5), text_style, label_area.width - left - if table.is_split { 90.0 } else { 32.0 }, role);
+        label(
+            svg,
+            (left + 28.0, y + 4.5),
+            text_style,
+            label_area.width - left - if table.is_split { 90.0 } else { 32.0 },
+            role,
+        );
     } else {
         label(svg, (left, y - 2.0), name_style(), 88.0, &node.name);
         label(svg, (left, y + 13.0), text_style, 92.0, role);
@@ -109,7 +131,13 @@ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_hei
         commit_label = Area::new(x + left, y, label_width, 1.0);
         keyed_group(svg, &format!("commit-{}", row.node.id.0), (x, strips.y), |svg| {
             svg.line([0.0, -1.0, 0.0, strips.height + (label_height - 2.0).max(0.0)], Style::line(Colour::Text, 2.5));
-            label(svg, (left, y - strips.y), text_style, if label_height > 0.0 { strips.right() - commit_label.x } else { 0.0 }, &text);
+            label(
+                svg,
+                (left, y - strips.y),
+                text_style,
+                if label_height > 0.0 { strips.right() - commit_label.x } else { 0.0 },
+                &text,
+            );
         });
     }
     let Some(peer) = table.logs.peer(row).filter(|peer| peer.flow == Flow::Probe && !row.is_down()) else { return };
@@ -118,10 +146,14 @@ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_hei
     let text = canvas.fill(Text::LogsNext, &[&peer.next_index.to_string()]);
     let label_width = text_width(text_style, &text);
     let left = if x + label_width + 9.0 <= strips.right() { 9.0 } else { -label_width - 9.0 };
-    let arrow_bottom = if commit_label.meets(Area::new(x - 6.0, y, 12.0, 1.0)) { 3.0 } else { 0.6 * label_height + 3.0 };
+    let arrow_bottom =
+        if commit_label.overlaps(Area::new(x - 6.0, y, 12.0, 1.0)) { 3.0 } else { 0.6 * label_height + 3.0 };
     keyed_group(svg, &format!("next-{}", row.node.id.0), (x, strips.bottom()), |svg| {
         svg.polyline(&[(-6.0, arrow_bottom), (0.0, -4.0), (6.0, arrow_bottom)], Style::fill(Colour::Accent));
-        if label_height > 0.0 && x + left > 0.0 && !commit_label.meets(Area::new(x + left - 4.0, y, label_width + 8.0, 1.0)) {
+        if label_height > 0.0
+            && x + left > 0.0
+            && !commit_label.overlaps(Area::new(x + left - 4.0, y, label_width + 8.0, 1.0))
+        {
             svg.text(left, 13.0, text_style, &text);
         }
     });

@@ -3,7 +3,7 @@
 use super::columns;
 use super::grid::Table;
 use super::model::Logs;
-use super::{row, captions};
+use super::{captions, row};
 use crate::parts::{centred_label, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
@@ -12,15 +12,16 @@ use switchyard::trace::{MessageKind, RepairMessage, Site};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the header, which holds a hint and the log indexes.
-/*>>HEADER_HEIGHT*/ const HEAD: f64 = 36.0;
+const HEADER_HEIGHT: f64 = 36.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    let logs = Logs::of(canvas.frame, &session);
+    let logs = Logs::new(canvas.frame, &session);
     let area = canvas.area;
     let count = logs.rows.len().max(1) as f64;
-    let footer_height = if area.height - HEAD > 40.0 * count + 24.0 && !canvas.is_low() { 24.0 } else { 0.0 };
-    let row_height = ((area.height - HEAD - footer_height) / count).max(16.0);
+    let footer_height =
+        if area.height - HEADER_HEIGHT > 40.0 * count + 24.0 && !canvas.is_short() { 24.0 } else { 0.0 };
+    let row_height = ((area.height - HEADER_HEIGHT - footer_height) / count).max(16.0);
     let is_split = row_height
         >= if canvas.is_narrow() {
             100.0
@@ -37,15 +38,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         170.0
     };
     let right = if area.width >= 900.0 { 0.17 * area.width + 30.0 } else { 2.0 };
-    let cells = Area::new(left, HEAD, area.width - left - right, row_height * count);
-    let min_column_width = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0).max(if area.width >= 900.0 {
-        44.0
-    } else {
-        24.0
-    });
+    let cells = Area::new(left, HEADER_HEIGHT, area.width - left - right, row_height * count);
+    let min_column_width = (text_width(small_style().bold(), &logs.last_index.to_string()) + 8.0)
+        .max(if area.width >= 900.0 { 44.0 } else { 24.0 });
     let max_columns = ((cells.width / min_column_width) as usize).min(200 / count as usize).clamp(3, 18);
-    let vocabulary = Vocabulary::of(&canvas.frame.view, canvas.lang);
-    let table = Table { canvas, logs: &logs, vocabulary, columns: columns::of(&logs, max_columns), cells, is_split };
+    let vocabulary = Vocabulary::from_view(&canvas.frame.view, canvas.lang);
+    let table =
+        Table { canvas, logs: &logs, vocabulary, columns: columns::choose(&logs, max_columns), cells, is_split };
     table.head(svg);
     for (row_index, log_row) in logs.rows.iter().enumerate() {
         row::draw(svg, &table, log_row, table.row(row_index));
@@ -100,7 +99,12 @@ impl Table<'_> {
             } else {
                 small_style()
             };
-            centred_label(svg, self.cell_area(strip, column), style, &[&format!("{count}/{total}"), &count.to_string()]);
+            centred_label(
+                svg,
+                self.cell_area(strip, column),
+                style,
+                &[&format!("{count}/{total}"), &count.to_string()],
+            );
         }
     }
 
@@ -146,7 +150,7 @@ impl Table<'_> {
             let y = start + (end - start) * progress.clamp(0.05, 1.0);
             svg.line([x, start, x, y], Style::line(colour, 2.0));
             svg.circle(x, y, 9.0, Style::fill(colour).edge(Colour::Stage, 1.5));
-            svg.head((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
+            svg.arrowhead((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
         }
     }
 }

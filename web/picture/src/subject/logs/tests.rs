@@ -9,7 +9,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 
-/*>>scenario_with_control*/ fn under(control: &str) -> String {
+fn scenario_with_control(control: &str) -> String {
     format!(
         "version: 1
 control: {control}
@@ -20,28 +20,30 @@ script: [{{at: 500ms, lying_disk: {{node: n1, writes: 4}}}}, {{at: 1s, crash: n1
     )
 }
 
-/*>>frame_at*/ fn at(key: &str, millis: u64) -> Frame {
+fn frame_at(key: &str, millis: u64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time(millis * 1_000));
     player.frame()
 }
 
-/*>>caption_text*/ fn said(frame: &Frame) -> String {
+fn caption_text(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
 /// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
 fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> {
     let session = frame.session();
-    let logs = Logs::of(frame, &session);
-    (1..=logs.last_index).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(predicate)).collect()
+    let logs = Logs::new(frame, &session);
+    (1..=logs.last_index)
+        .filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(predicate))
+        .collect()
 }
 
 #[test]
 fn picture_is_legible_under_every_protocol_with_a_log() {
     let controls =
         ["multi_paxos", "zab", "vr", "primary_backup", "{raft: {nodes: 1}}", "{raft: {nodes: 9, sync: 5ms}}"];
-    check::assert_is_sound(PictureKind::Logs, &controls.map(under).each_ref().map(String::as_str));
+    check::assert_is_sound(PictureKind::Logs, &controls.map(scenario_with_control).each_ref().map(String::as_str));
 }
 
 #[test]
@@ -49,9 +51,9 @@ fn cells_and_commit_marks_match_the_view() {
     for key in ["log-repair", "snapshot"] {
         check::for_each_frame(&mut check::player(key), 7, |frame| {
             let session = frame.session();
-            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
-            let logs = Logs::of(frame, &session);
-            let columns = columns::of(&logs, 9);
+            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+            let logs = Logs::new(frame, &session);
+            let columns = columns::choose(&logs, 9);
             assert!(columns.len() <= 9);
             assert!(columns[0].0 == 1);
             assert!(columns.windows(2).all(|pair| pair[0].1 + 1 == pair[1].0));
@@ -72,24 +74,24 @@ fn cells_and_commit_marks_match_the_view() {
 #[test]
 fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
     let lost: Vec<_> = (112..=175).collect();
-    assert_eq!(on_disk(&at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))), lost);
-    assert_eq!(on_disk(&at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
-    let frame = at("lying-disk", 6_304);
-    assert_eq!(said(&frame), "Safety violated: n2 won term 2 without the committed entries 112 to 175.");
-    let drawn = Drawn::of(&frame, Lang::En, [334.0, 230.0]);
+    assert_eq!(on_disk(&frame_at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))), lost);
+    assert_eq!(on_disk(&frame_at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
+    let frame = frame_at("lying-disk", 6_304);
+    assert_eq!(caption_text(&frame), "Safety violated: n2 won term 2 without the committed entries 112 to 175.");
+    let drawn = Drawn::render(&frame, Lang::En, [334.0, 230.0]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "112 to 175: committed, then lost"));
 }
 
 #[test]
 fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
-    assert_eq!(on_disk(&at("corrupt-disk", 7_000), 1, |cell| cell == Cell::Corrupt), [51]);
-    let repaired = at("corrupt-disk", 8_200);
+    assert_eq!(on_disk(&frame_at("corrupt-disk", 7_000), 1, |cell| cell == Cell::Corrupt), [51]);
+    let repaired = frame_at("corrupt-disk", 8_200);
     assert_eq!(on_disk(&repaired, 1, |cell| cell == Cell::Corrupt), [0; 0]);
-    assert_eq!(said(&repaired), "n2 repairs entry 51 with the copy of n1.");
-    let conflicts = |millis| on_disk(&at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)));
+    assert_eq!(caption_text(&repaired), "n2 repairs entry 51 with the copy of n1.");
+    let conflicts = |millis| on_disk(&frame_at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)));
     assert_eq!(conflicts(35), (4..=11).collect::<Vec<_>>());
     assert!(conflicts(500).is_empty());
-    assert!(said(&at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
+    assert!(caption_text(&frame_at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
 }
 
 #[test]
@@ -104,8 +106,8 @@ fn the_knob_changes_what_happens() {
         let changed = knob(&scenario, Lang::En).unwrap().choices[choice].apply_to(&scenario).unwrap();
         let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));
-        let changed = said(&player.frame());
-        let original = said(&at(key, millis));
+        let changed = caption_text(&player.frame());
+        let original = caption_text(&frame_at(key, millis));
         assert!(changed.starts_with(caption), "{key}: {changed} | {original}");
         assert!(!original.starts_with(caption), "{key}: {changed} | {original}");
     }

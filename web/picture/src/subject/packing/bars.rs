@@ -1,6 +1,6 @@
 //! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the fair or guaranteed share.
 
-use super::model::{CPU, MEMORY, EPSILON, Model, Topic, job_colour, tenant_colour};
+use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::parts::{card, heading_style, headline_metric, label, small_style, text_width};
 use crate::subject::canvas::keyed_group;
@@ -32,13 +32,13 @@ pub struct Row {
 /// The maximum number of rows to build.
 const ROWS_MAX: usize = 64;
 
-/*>>build*/ pub fn of(model: &Model) -> Bars {
+pub fn build(model: &Model) -> Bars {
     let lang = model.lang;
     let (title, legend, mut rows) = match model.topic {
-        Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, classes(model)),
-        Topic::Gangs | Topic::Holding => (Text::PackingJobWaits, None, jobs(model)),
-        Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenants(model)),
-        Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), teams(model)),
+        Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, class_rows(model)),
+        Topic::Gangs | Topic::Holding => (Text::PackingJobWaits, None, job_rows(model)),
+        Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenant_rows(model)),
+        Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), team_rows(model)),
     };
     if legend.is_none() {
         let longest = rows.iter().map(|row| row.fraction).fold(1.0, f64::max);
@@ -53,7 +53,7 @@ const ROWS_MAX: usize = 64;
     }
 }
 
-/*>>class_rows*/ fn classes(model: &Model) -> Vec<Row> {
+fn class_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let sources = &model.session.scenario().workload;
     let row = |class: &ClassView| {
@@ -81,7 +81,7 @@ fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     (count > 0.0).then(|| sum / count)
 }
 
-/*>>job_rows*/ fn jobs(model: &Model) -> Vec<Row> {
+fn job_rows(model: &Model) -> Vec<Row> {
     let row = |(index, job): (usize, &BatchJobView)| Row {
         name: model.job_name(index),
         value: if job.status == BatchStatus::Expected { "–".to_owned() } else { format_seconds(job.wait) },
@@ -105,7 +105,7 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
 }
 
 /// Returns a row for each tenant. The bar is always the tenant's dominant (largest) share, which reveals resources that the queue discipline ignores.
-/*>>tenant_rows*/ fn tenants(model: &Model) -> Vec<Row> {
+fn tenant_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let holdings = model.world.tenant_holdings();
     let named_tenants = holdings.len().saturating_sub(1);
@@ -123,12 +123,13 @@ pub fn status(lang: Lang, job: &BatchJobView) -> String {
         let value = lang.fill(Text::PackingPercent, &[&format_percent(fraction)]);
         Row { name, value, note, colour: tenant_colour(index), fraction, mark: Some(1.0 / named_tenants.max(1) as f64) }
     };
-    let is_shown = |(index, (_, held)): &(usize, &(&str, [f64; 3]))| *index > 0 || named_tenants == 0 || held[CPU] > 0.0;
+    let is_shown =
+        |(index, (_, held)): &(usize, &(&str, [f64; 3]))| *index > 0 || named_tenants == 0 || held[CPU] > 0.0;
     holdings.iter().enumerate().filter(is_shown).take(ROWS_MAX).map(row).collect()
 }
 
 /// Returns a row for each team, in the colour of the team's first job.
-/*>>team_rows*/ fn teams(model: &Model) -> Vec<Row> {
+fn team_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
     let specs = model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs);
     let row = |queue: &BatchQueueView| Row {
@@ -165,13 +166,13 @@ pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
     for (index, row) in bars.rows[..shown_count].iter().enumerate() {
         let cell = Area::new(0.0, 0.0, body.width, row_height);
         keyed_group(svg, &format!("bar-{index}"), (body.x, body.y + row_height * index as f64), |svg| {
-            if row_height < 36.0 { draw_line(svg, row, cell) } else { draw_row(svg, row, cell) }
+            if row_height < 36.0 { draw_compact_row(svg, row, cell) } else { draw_row(svg, row, cell) }
         });
     }
 }
 
 /// Draws a row's name, bar and value side by side.
-/*>>draw_compact_row*/ fn draw_line(svg: &mut SvgBuilder, row: &Row, cell: Area) {
+fn draw_compact_row(svg: &mut SvgBuilder, row: &Row, cell: Area) {
     let y = cell.height / 2.0;
     let style = TextStyle::new(12.0, Colour::Text);
     let name_width = (0.36 * cell.width).min(110.0);

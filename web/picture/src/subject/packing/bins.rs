@@ -2,7 +2,7 @@
 //!
 //! If tasks request memory, each block begins at the upper right corner of the previous one. The free capacity is then one rectangle in the bin's corner, and a task fits exactly when its block fits into that rectangle.
 
-use super::model::{CPU, MEMORY, EPSILON, Model, fits, job_colour};
+use super::model::{CPU, EPSILON, MEMORY, Model, fits, job_colour};
 use crate::numbers::{format_percent, format_trimmed};
 use crate::parts::{centred_label, heading_style, label, pending_style, small_style, text_width};
 use crate::subject::canvas::{ClickAction, button, keyed_group};
@@ -28,10 +28,12 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let shown = &model.nodes[..model.nodes.len().min(BINS_MAX).min((bins_area.width / SLOT_WIDTH_MIN) as usize)];
     draw_heading(svg, model, area, model.nodes.len() - shown.len());
     draw_axis(svg, model.largest_capacity(CPU), axis);
-    let relative_width = |node: &WorkerView| if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 };
+    let relative_width =
+        |node: &WorkerView| if model.has_memory { node.capacity[MEMORY] / model.largest_capacity(MEMORY) } else { 1.0 };
     // Even a small node needs enough width for its name.
     let min_relative_width = if bins_area.width < 400.0 { 0.8 } else { 0.4 };
-    let full_slot_width = bins_area.width / shown.iter().map(|node| relative_width(node).max(min_relative_width)).sum::<f64>().max(1.0);
+    let full_slot_width =
+        bins_area.width / shown.iter().map(|node| relative_width(node).max(min_relative_width)).sum::<f64>().max(1.0);
     let gap = (0.14 * full_slot_width).min(28.0);
     let blocked_task = model.blocked_task();
     let mut x = bins_area.x;
@@ -51,9 +53,12 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         x += slot;
     }
     let Some(blocked_task) = blocked_task else { return };
-    let candidates = bins.iter().filter(|bin| fits(blocked_task.demand, bin.node.capacity) && bin.free()[CPU] > EPSILON);
+    let candidates =
+        bins.iter().filter(|bin| fits(blocked_task.demand, bin.node.capacity) && bin.free()[CPU] > EPSILON);
     let closest_fit =
-        candidates.reduce(|best, bin| if bin.fitting_share(blocked_task) > best.fitting_share(blocked_task) { bin } else { best });
+        candidates.reduce(
+            |best, bin| if bin.fitting_share(blocked_task) > best.fitting_share(blocked_task) { bin } else { best },
+        );
     for bin in &bins {
         if closest_fit.is_some_and(|closest_fit| closest_fit.node.id == bin.node.id) {
             bin.draw_overflow(svg, blocked_task, Area { y: area.y + 19.0, ..bins_area }, gap)
@@ -64,25 +69,34 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 }
 
 fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize) {
-    let overflow_note = if omitted > 0 { model.lang.fill(Text::PictureMore, &[&omitted.to_string()]) } else { String::new() };
+    let overflow_note =
+        if omitted > 0 { model.lang.fill(Text::PictureMore, &[&omitted.to_string()]) } else { String::new() };
     svg.text(area.right(), area.y + 12.0, small_style().end(), &overflow_note);
     let max_width = area.width - text_width(small_style(), &overflow_note) - 4.0;
     let axes = model.lang.translate(Text::PackingAxes);
-    let axes = if text_width(heading_style(), axes) <= max_width { axes } else { model.lang.translate(Text::PackingWidth) };
+    let axes =
+        if text_width(heading_style(), axes) <= max_width { axes } else { model.lang.translate(Text::PackingWidth) };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
     label(svg, (area.x, area.y + 12.0), heading_style(), max_width, title);
 }
 
 fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
-    let has_tick_per_processor = max_processors <= 16.0 && max_processors == max_processors.floor() && area.height / max_processors >= 16.0;
+    let has_tick_per_processor =
+        max_processors <= 16.0 && max_processors == max_processors.floor() && area.height / max_processors >= 16.0;
     let steps = if has_tick_per_processor { max_processors as usize } else { 1 };
     for step in 0..=steps {
         let fraction = step as f64 / steps as f64;
         let right = area.right();
         let y = area.bottom() - area.height * fraction;
         svg.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
-        label(svg, (right - 8.0, y + 3.0), small_style().end(), area.width - 8.0, &format_trimmed(max_processors * fraction, 1));
+        label(
+            svg,
+            (right - 8.0, y + 3.0),
+            small_style().end(),
+            area.width - 8.0,
+            &format_trimmed(max_processors * fraction, 1),
+        );
     }
 }
 
@@ -104,10 +118,12 @@ impl Bin<'_> {
 
     /// Returns the rectangle for the resources `amount` when stacked on top of the resources `below`.
     fn block_area(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
-        let fraction = |resources: [f64; 3], resource: usize| resources[resource] / self.node.capacity[resource].max(EPSILON);
+        let fraction =
+            |resources: [f64; 3], resource: usize| resources[resource] / self.node.capacity[resource].max(EPSILON);
         let Area { x, width, height, .. } = self.area;
         let y = self.area.bottom() - height * (fraction(below, CPU) + fraction(amount, CPU));
-        let (left, width_fraction) = if self.model.has_memory { (fraction(below, MEMORY), fraction(amount, MEMORY)) } else { (0.0, 1.0) };
+        let (left, width_fraction) =
+            if self.model.has_memory { (fraction(below, MEMORY), fraction(amount, MEMORY)) } else { (0.0, 1.0) };
         Area::new(x + width * left, y, width * width_fraction, height * fraction(amount, CPU))
     }
 
@@ -149,8 +165,8 @@ impl Bin<'_> {
             _ if is_priced => lang.fill(Text::PackingPrice, &[&format_trimmed(node.price, 2)]),
             _ => String::new(),
         };
-        let [busy, percent_only] =
-            [Text::PackingBusy, Text::PackingPercent].map(|template| lang.fill(template, &[&format_percent(node.utilisation)]));
+        let [busy, percent_only] = [Text::PackingBusy, Text::PackingPercent]
+            .map(|template| lang.fill(template, &[&format_percent(node.utilisation)]));
         if detail.is_empty() {
             centred_label(svg, second, small_style(), &[&busy, &percent_only])
         } else {
@@ -171,7 +187,12 @@ impl Bin<'_> {
         });
         let running = self.node.running.iter().map(|task| {
             let attempt_suffix = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
-            (format!("task-{}{attempt_suffix}", task.id.0), task.name.clone(), model.colour(task.id, task.class), task.demand)
+            (
+                format!("task-{}{attempt_suffix}", task.id.0),
+                task.name.clone(),
+                model.colour(task.id, task.class),
+                task.demand,
+            )
         });
         for (key, name, colour, demand) in held.chain(running).take(max_blocks) {
             let rect = self.block_area(below, demand);
@@ -211,7 +232,7 @@ impl Bin<'_> {
 
     fn draw_held(&self, svg: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
         svg.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0));
-        two_lines(svg, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
+        draw_name_and_note(svg, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
     }
 
     fn draw_hatching(&self, svg: &mut SvgBuilder) -> Area {
@@ -252,7 +273,7 @@ impl Bin<'_> {
                     Style::fill(Colour::BadWash).fill_opacity(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
                 );
                 let texts =
-                    [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.translate(Text::PackingMisfitShort), "×"];
+                    [&lang.fill(Text::PackingNoFit, &[&task.name]), lang.translate(Text::PackingNoFitShort), "×"];
                 centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
@@ -260,7 +281,7 @@ impl Bin<'_> {
 }
 
 /// Draws a name, with a note below it if both fit.
-/*>>draw_name_and_note*/ pub fn two_lines(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
+pub fn draw_name_and_note(svg: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
     let large = TextStyle::new(18.0, colour).bold();
     let is_large = area.height >= 60.0 && text_width(large, name) + 32.0 <= area.width;
     let style = if is_large { large } else { TextStyle { size: 11.0, ..large } };
@@ -283,9 +304,16 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
         TextStyle::new(11.0, Colour::Soft)
     };
     label(svg, (area.x, area.y + 12.0), style, area.width, &title);
-    svg.line([queue_area.x, queue_area.bottom() + 1.5, queue_area.right() - 6.0, queue_area.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
+    svg.line(
+        [queue_area.x, queue_area.bottom() + 1.5, queue_area.right() - 6.0, queue_area.bottom() + 1.5],
+        Style::line(Colour::Strong, 1.5),
+    );
     if queue.length == 0 {
-        svg.rect(Area { width: queue_area.width - 6.0, ..queue_area }.inset(0.5, 2.0), 6.0, pending_style().opacity(0.5));
+        svg.rect(
+            Area { width: queue_area.width - 6.0, ..queue_area }.inset(0.5, 2.0),
+            6.0,
+            pending_style().opacity(0.5),
+        );
         return centred_label(svg, queue_area, small_style(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((queue_area.width / 70.0) as usize).clamp(1, 6);
@@ -313,7 +341,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
                 Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
             );
             let needs = model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
-            two_lines(svg, block, colour, [&task.name, &needs]);
+            draw_name_and_note(svg, block, colour, [&task.name, &needs]);
         });
     }
     if drawn < queue.length {

@@ -1,7 +1,7 @@
 //! The caption and the text description of the packing picture. The first applicable caption of several candidates is used.
 
 use super::bars;
-use super::model::{CPU, MEMORY, EPSILON, Model, Topic, format_processors};
+use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -15,17 +15,17 @@ use switchyard::view::{BatchQueueView, GangView, Summary, TaskView};
 use switchyard_diagram::svg::Font;
 
 /// The maximum age, in microseconds, of a preemption that the caption reports.
-/*>>PREEMPTION_AGE_MAX_MICROS*/ const CAPTION_MICROS: u64 = 10_000_000;
+const PREEMPTION_AGE_MAX_MICROS: u64 = 10_000_000;
 /// The number of recent events that are searched for a preemption.
-/*>>RECENT_EVENTS_MAX*/ const LOOK_BACK: usize = 400;
+const RECENT_EVENTS_MAX: usize = 400;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
-    let final_caption = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
+    let final_caption = stuck_caption(&model).or_else(|| frame.view.over.then(|| result_caption(&model)));
     final_caption.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
         let sentence = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
-        StageCaption { text: sentence.unwrap_or_else(|| placement(&model)), detail: state(&model) }
+        StageCaption { text: sentence.unwrap_or_else(|| placement(&model)), detail: state_summary(&model) }
     })
 }
 
@@ -38,18 +38,18 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
             &[&node.name, &format_trimmed(model.free(node)[CPU], 1), &format_trimmed(node.capacity[CPU], 1)],
         )
     });
-    let bars = bars::of(&model);
+    let bars = bars::build(&model);
     let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
     let waits = blocked_task(&model)
         .into_iter()
         .chain(reservation(&model))
         .chain(holding_caption(&model).map(|caption| caption.text));
-    [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
+    [state_summary(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
 
 /// Shortens `name` so that the sentence around it still fits.
 fn truncate_name(name: &str) -> String {
-    Font::plain(10.0).cut(name, 90.0)
+    Font::plain(10.0).truncate(name, 90.0)
 }
 
 fn time_text(at: Time) -> String {
@@ -60,7 +60,7 @@ fn time_text(at: Time) -> String {
     }
 }
 
-/*>>state_summary*/ fn state(model: &Model) -> String {
+fn state_summary(model: &Model) -> String {
     let free = model.nodes.iter().map(|node| model.free(node)[CPU]).sum();
     let waiting = model.frame.view.central.length.to_string();
     model.lang.fill(Text::PackingState, &[&format_trimmed(free, 1), &format_trimmed(model.capacity(CPU), 1), &waiting])
@@ -76,11 +76,12 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
 }
 
 /// Returns a caption if tasks can never finish. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
-/*>>stuck_caption*/ fn stuck(model: &Model) -> Option<StageCaption> {
+fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
     let may_be_stuck = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
-    let unfinished = may_be_stuck.then(|| model.world.progress().unfinished)?.filter(|unfinished| unfinished.stuck > 0)?;
+    let unfinished =
+        may_be_stuck.then(|| model.world.progress().unfinished)?.filter(|unfinished| unfinished.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let sentence = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
         return view.over.then(|| StageCaption { text: sentence, detail: unfinished_sentence(lang, &unfinished) });
@@ -99,10 +100,10 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
     })
 }
 
-/*>>result_caption*/ fn result(model: &Model) -> StageCaption {
+fn result_caption(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
-    let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
+    let Some(batch) = &view.metrics.batch else { return task_result_caption(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
         let starved = format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
@@ -113,10 +114,13 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
     let (name, wait) = longest.map_or_else(Default::default, |job| {
         (truncate_name(&model.translate_name(&job.name)), format_seconds(job.wait))
     });
-    StageCaption { text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), detail: state(model) }
+    StageCaption {
+        text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]),
+        detail: state_summary(model),
+    }
 }
 
-/*>>task_result_caption*/ fn result_of_tasks(model: &Model) -> StageCaption {
+fn task_result_caption(model: &Model) -> StageCaption {
     let lang = model.lang;
     let view = &model.frame.view;
     let overall = &view.metrics.all;
@@ -130,15 +134,17 @@ fn describe_holds(model: &Model, gang: &GangView) -> String {
     let mut details = Vec::new();
     if classes().count() > 1 {
         details.extend(
-            (model.topic == Topic::Tenants).then(|| list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())),
+            (model.topic == Topic::Tenants)
+                .then(|| list_by_class(Text::PackingResultCounts, |summary| summary.tasks.to_string())),
         );
         details.push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
     if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
         details.push(lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]));
     }
-    details.extend((view.central.length > 0).then(|| state(model)));
-    let sentence = lang.fill(Text::PackingResult, &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy]);
+    details.extend((view.central.length > 0).then(|| state_summary(model)));
+    let sentence =
+        lang.fill(Text::PackingResult, &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy]);
     StageCaption { text: sentence, detail: details.join(" ") }
 }
 
@@ -164,8 +170,10 @@ fn preemption(model: &Model) -> Option<StageCaption> {
         )),
         _ => None,
     };
-    let recent = trace.until(frame.view.next).rev().take(LOOK_BACK);
-    let sentence = recent.take_while(|event| frame.view.now.since(event.at).0 <= CAPTION_MICROS).find_map(describe_event)?;
+    let recent = trace.until(frame.view.next).rev().take(RECENT_EVENTS_MAX);
+    let sentence = recent
+        .take_while(|event| frame.view.now.since(event.at).0 <= PREEMPTION_AGE_MAX_MICROS)
+        .find_map(describe_event)?;
     Some(StageCaption {
         text: sentence,
         detail: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
@@ -187,7 +195,7 @@ fn reservation(model: &Model) -> Option<String> {
             let backfilled_name = model
                 .world
                 .job_task(task.id)
-                .map(|task| task.place()[0])
+                .map(|task| task.indices()[0])
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
             lang.fill(Text::PackingBackfilled, &[&truncate_name(&backfilled_name), &name, &start])
         }
@@ -200,7 +208,7 @@ fn shares(model: &Model) -> Option<String> {
         return None;
     }
     let lang = model.lang;
-    let rows = bars::of(model).rows;
+    let rows = bars::build(model).rows;
     let entries =
         rows.iter().take(4).map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };

@@ -28,9 +28,9 @@ struct Gang {
 pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let area = canvas.area;
     let gangs = shown_gangs(model);
-    let has_arcs = !canvas.is_narrow() && !canvas.is_low();
+    let has_arcs = !canvas.is_narrow() && !canvas.is_short();
     let (middle, cards) = if canvas.is_narrow() {
-        let (above, below) = area.split_top(area.height - if canvas.is_low() { 92.0 } else { 150.0 }, 6.0);
+        let (above, below) = area.split_top(area.height - if canvas.is_short() { 92.0 } else { 150.0 }, 6.0);
         (above, [0, 1].map(|index| below.cell(index, [2, 1], 28.0)))
     } else {
         let row = area.inset(0.0, if has_arcs { 40.0 } else { 0.0 });
@@ -43,7 +43,9 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     for (index, gang) in gangs.iter().enumerate() {
         let Area { x, y, width, height } = cards[index];
         let card = Area::new(0.0, 0.0, width, height);
-        keyed_group(svg, &format!("gang-{}", gang.job), (x, y), |svg| draw_card(svg, model, gang, card, height_per_processor));
+        keyed_group(svg, &format!("gang-{}", gang.job), (x, y), |svg| {
+            draw_card(svg, model, gang, card, height_per_processor)
+        });
         let Some(other) = gangs.get(1 - index).filter(|other| gang.is_waiting && other.held > 0) else { continue };
         keyed_group(svg, &format!("waits-{}-{}", gang.job, other.job), (0.0, 0.0), |svg| {
             if has_arcs {
@@ -63,8 +65,9 @@ fn shown_gangs(model: &Model) -> Vec<Gang> {
     let gang = |(job, spec): (usize, &BatchJob)| {
         let stage = spec.stages.iter().find(|stage| stage.gang > 1)?;
         let waiting_gang = model.gangs.iter().find(|gang| gang.job() == job && gang.members() > 1);
-        let (members, held, processors) =
-            waiting_gang.map_or((stage.gang as usize, 0, stage.cpu), |view| (view.members(), view.holds().len(), view.demand()[CPU]));
+        let (members, held, processors) = waiting_gang.map_or((stage.gang as usize, 0, stage.cpu), |view| {
+            (view.members(), view.holds().len(), view.demand()[CPU])
+        });
         Some(Gang { job, members, held, processors, is_waiting: waiting_gang.is_some() })
     };
     let mut gangs: Vec<_> = specs.take(model.jobs().len()).enumerate().filter_map(gang).collect();
@@ -87,7 +90,7 @@ fn draw_arc(svg: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [fro
     svg.line([start + bend, y, end - bend, y], style);
     svg.curve([(end - bend, y), (end, y), (end, y), (end, edge - bend / 4.0)], style);
     svg.polyline(&[(end - 6.0, edge - bend / 2.0), (end, edge), (end + 6.0, edge - bend / 2.0)], Style::fill(colour));
-    let [waiter, holder] = [gang, other].map(|gang| Font::bold(12.0).cut(&model.job_name(gang.job), 100.0));
+    let [waiter, holder] = [gang, other].map(|gang| Font::bold(12.0).truncate(&model.job_name(gang.job), 100.0));
     pill(svg, ((start + end) / 2.0, y), colour, &model.lang.fill(Text::PackingWaitsFor, &[&waiter, &holder]));
 }
 
@@ -102,7 +105,7 @@ fn draw_card(svg: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, heigh
     let (status, style) = if gang.is_waiting {
         (lang.translate(Text::PackingBlocked).to_owned(), TextStyle::new(12.0, Colour::Bad).bold().end())
     } else {
-        (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small_style().end())
+        (Font::plain(12.0).truncate(&bars::status(lang, job), 0.6 * head.width), small_style().end())
     };
     svg.text(head.right(), head.y + 15.0, style, &status);
     let title = TextStyle { colour, size: if is_large { 20.0 } else { 14.0 }, ..name_style() };
@@ -162,7 +165,7 @@ fn draw_shortfall(svg: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, 
         let block = Area { y: area.bottom() - height, height, ..area }.cell(index, [blocks.max(2), 1], 6.0);
         svg.rect(block, 5.0, Style::line(colour, 1.5).dash("5 3"));
         let member = format!("{} {}", model.job_name(gang.job), gang.held + index + 1);
-        bins::two_lines(
+        bins::draw_name_and_note(
             svg,
             block,
             colour,

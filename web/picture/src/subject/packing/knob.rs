@@ -6,18 +6,18 @@ use switchyard::place::Place;
 use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
 
-/*>>GANG_ADMISSION_CHOICES*/ const GANGS: [(&str, GangAdmission, Text); 4] = [
+const GANG_ADMISSION_CHOICES: [(&str, GangAdmission, Text); 4] = [
     ("one_by_one", GangAdmission::OneByOne, Text::PackingOneByOne),
     ("strict", GangAdmission::Strict, Text::PackingStrict),
     ("backfill", GangAdmission::Backfill, Text::PackingBackfill),
     ("skip", GangAdmission::Skip, Text::PackingSkip),
 ];
 
-/*>>for_scenario*/ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let policies = &scenario.policies;
     Some(match (&scenario.batch, policies.queue.key()) {
-        (Some(batch), _) => of_batch(batch, lang),
-        (None, "drf" | "max_min") => of_tenants(&policies.queue, lang),
+        (Some(batch), _) => batch_knob(batch, lang),
+        (None, "drf" | "max_min") => tenant_knob(&policies.queue, lang),
         (None, "easy" | "conservative") if policies.predict.key() == "percentile" => {
             let current = policies.predict.keyed_values().integer("percent") as f64;
             let presets = [10.0, 50.0, 75.0, 90.0, 100.0];
@@ -28,8 +28,10 @@ use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
         }
         (None, current @ ("easy" | "conservative")) => {
             // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to another picture.
-            let has_cpu_demand = |source: &Source| source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some();
-            let presets = &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
+            let has_cpu_demand =
+                |source: &Source| source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some();
+            let presets =
+                &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
             let choice = |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
             Knob::categorical(lang.translate(Text::QueueDiscipline), current, presets, choice)
         }
@@ -43,7 +45,7 @@ use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
     })
 }
 
-/*>>batch_knob*/ fn of_batch(batch: &Batch, lang: Lang) -> Knob {
+fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
     if !batch.queues.is_empty() {
         let current = if batch.reclaim { "true" } else { "false" };
         return Knob::categorical(lang.translate(Text::PackingKnobReclaim), current, &["false", "true"], |key| {
@@ -54,22 +56,35 @@ use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
             )
         });
     }
-    let current = GANGS.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
-    Knob::categorical(lang.translate(Text::PackingKnobGangs), current, &GANGS.map(|(key, ..)| key), |key| {
-        let name = GANGS.iter().find(|(other, ..)| *other == key).map_or("", |(.., text)| lang.translate(*text));
-        Choice::new(name, "batch.gangs", key)
-    })
+    let current = GANG_ADMISSION_CHOICES.iter().find(|(_, rule, _)| *rule == batch.gangs).map_or("", |(key, ..)| key);
+    Knob::categorical(
+        lang.translate(Text::PackingKnobGangs),
+        current,
+        &GANG_ADMISSION_CHOICES.map(|(key, ..)| key),
+        |key| {
+            let name = GANG_ADMISSION_CHOICES
+                .iter()
+                .find(|(other, ..)| *other == key)
+                .map_or("", |(.., text)| lang.translate(*text));
+            Choice::new(name, "batch.gangs", key)
+        },
+    )
 }
 
 /// Returns the knob for fair sharing among tenants. A key that ends in `+` denotes the discipline with `reclaim` enabled.
-/*>>tenant_knob*/ fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
+fn tenant_knob(queue: &QueuePolicy, lang: Lang) -> Knob {
     let current = format!("{}{}", queue.key(), if queue.keyed_values().flag("reclaim") { "+" } else { "" });
     let weighted = queue.keyed_values().flag("weighted");
-    Knob::categorical(lang.translate(Text::QueueDiscipline), &current, &["max_min", "drf", "max_min+", "drf+"], |choice_key| {
-        let key = choice_key.trim_end_matches('+');
-        let reclaim = choice_key.ends_with('+');
-        let name = name_of_key::<Queue>(lang, key);
-        let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
-        Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))
-    })
+    Knob::categorical(
+        lang.translate(Text::QueueDiscipline),
+        &current,
+        &["max_min", "drf", "max_min+", "drf+"],
+        |choice_key| {
+            let key = choice_key.trim_end_matches('+');
+            let reclaim = choice_key.ends_with('+');
+            let name = name_of_key::<Queue>(lang, key);
+            let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
+            Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))
+        },
+    )
 }

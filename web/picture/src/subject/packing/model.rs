@@ -58,7 +58,7 @@ pub struct Reservation<'a> {
 
 impl<'a> Model<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
-        let world = session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
+        let world = session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world());
         let workers = &frame.view.workers;
         let gangs = world.waiting_gangs();
         let mut free: Vec<_> = workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
@@ -112,7 +112,7 @@ impl<'a> Model<'a> {
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
-        match self.world.job_task(task).map(|task| task.place()[0]) {
+        match self.world.job_task(task).map(|task| task.indices()[0]) {
             Some(job) => job_colour(job),
             None if !self.jobs().is_empty() => Colour::Strong,
             None => tenant().map_or(Colour::class(class.0), |(_, tenant)| tenant_colour(tenant)),
@@ -134,12 +134,17 @@ impl<'a> Model<'a> {
         };
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.prefers_schedule())?;
-            let task =
-                waiting().find(|task| self.world.job_task(task.id).map(|task| task.place()[0]) == Some(gang.job()))?;
+            let task = waiting()
+                .find(|task| self.world.job_task(task.id).map(|task| task.indices()[0]) == Some(gang.job()))?;
             let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
         };
-        self.world.reservations().into_iter().filter_map(task_reservation).chain(self.gangs.iter().filter_map(gang_reservation)).collect()
+        self.world
+            .reservations()
+            .into_iter()
+            .filter_map(task_reservation)
+            .chain(self.gangs.iter().filter_map(gang_reservation))
+            .collect()
     }
 
     pub fn running(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {

@@ -16,8 +16,8 @@ use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The step by which the window of laid-out spans advances. The window holds one to two times this many of the latest spans, and bars move only when it advances.
-/*>>SPAN_WINDOW_STEP*/ const SPANS: usize = 300;
-/*>>PIECES_MAX*/ const PIECES: usize = 260;
+const SPAN_WINDOW_STEP: usize = 300;
+const PIECES_MAX: usize = 260;
 
 pub struct Bar {
     pub task: TaskId,
@@ -45,15 +45,22 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let total_processors: f64 = workers.iter().map(|node| node.capacity[CPU]).sum();
     let widest =
         workers.iter().map(|node| text_width(small_style(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
-    let left_margin = 6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(total_processors, 1)) } else { widest };
+    let left_margin =
+        6.0 + if workers.len() == 1 { text_width(small_style(), &format_trimmed(total_processors, 1)) } else { widest };
     let top_margin = if model.prefers_schedule() { 36.0 } else { 22.0 };
-    let plot = Area::new(inner.x + left_margin, inner.y + top_margin, inner.width - left_margin, inner.height - top_margin - 19.0);
-    let scale = Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, total_processors.max(EPSILON)) };
+    let plot = Area::new(
+        inner.x + left_margin,
+        inner.y + top_margin,
+        inner.width - left_margin,
+        inner.height - top_margin - 19.0,
+    );
+    let scale =
+        Scale { area: plot, span: time_window(model, &bars, plot.width), range: (0.0, total_processors.max(EPSILON)) };
     draw_axes(svg, model, scale, left_margin);
     scale.draw_round_axis(svg);
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
-    pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
+    pieces.rev().take(PIECES_MAX).for_each(|(bar, piece)| draw_piece(svg, model, scale, bar, piece));
     let x = scale.x(now);
     let now_label = model.lang.translate(Text::PackingNow);
     svg.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
@@ -94,8 +101,9 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     let is_running = |span: &Span| {
         model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
-    for span in
-        all_spans[all_spans.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == TaskPhase::Run)
+    for span in all_spans[all_spans.len().saturating_sub(SPAN_WINDOW_STEP) / SPAN_WINDOW_STEP * SPAN_WINDOW_STEP..]
+        .iter()
+        .filter(|span| span.stretch == TaskPhase::Run)
     {
         let Some(end) = span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span)) else {
             continue;
@@ -116,7 +124,11 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         let end = predicted_end(task, start, model.nodes.first().map_or(1.0, |node| node.speed));
         let all_processors = vec![(0.0, offsets[offsets.len() - 1])];
         let planned = bar(task.id, task.class, 0, (start, end), reserved.processors);
-        bars.extend(planned.map(|planned| Bar { reserved_for: Some(reserved.name), pieces: all_processors, ..planned }));
+        bars.extend(planned.map(|planned| Bar {
+            reserved_for: Some(reserved.name),
+            pieces: all_processors,
+            ..planned
+        }));
     }
     lay_out(&mut bars);
     bars
@@ -167,8 +179,12 @@ fn time_window(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
         let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
         return (Time::ZERO, ticks::timeline_end(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
     }
-    let history_micros = ticks::time_step(Duration((view.now.0 / count * max_spans).max(1)), 1).0.min(view.now.0).max(1);
-    (Time(view.now.0.saturating_sub(history_micros)), view.now + Duration(if model.prefers_schedule() { history_micros / 2 } else { 0 }))
+    let history_micros =
+        ticks::time_step(Duration((view.now.0 / count * max_spans).max(1)), 1).0.min(view.now.0).max(1);
+    (
+        Time(view.now.0.saturating_sub(history_micros)),
+        view.now + Duration(if model.prefers_schedule() { history_micros / 2 } else { 0 }),
+    )
 }
 
 fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64) {
@@ -201,7 +217,12 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let future = between(bar.start.max(now), bar.end.max(now));
     if let Some(name) = &bar.reserved_for {
         svg.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
-        return super::bins::two_lines(svg, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
+        return super::bins::draw_name_and_note(
+            svg,
+            future,
+            bar.colour,
+            [name, model.lang.translate(Text::PackingReserved)],
+        );
     }
     if bar.end > now {
         svg.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));

@@ -9,14 +9,14 @@ use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 use switchyard::view::Span;
 
-/*>>frame_at*/ fn at(key: &str, seconds: f64) -> Frame {
+fn frame_at(key: &str, seconds: f64) -> Frame {
     let mut player = check::player(key);
     player.seek(Time::NEVER);
     player.seek(Time((seconds * 1e6) as u64));
     player.frame()
 }
 
-/*>>caption_text*/ fn said(frame: &Frame) -> String {
+fn caption_text(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
@@ -38,7 +38,7 @@ fn picture_is_legible_for_every_scenario() {
 fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
     let mut seen = 0;
     check::for_each_frame(&mut check::player("packing-worst-fit"), 7, |frame| {
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         let session = frame.session();
         let now = frame.view.now;
         let is_running = |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
@@ -52,7 +52,7 @@ fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
         assert!(drawn.texts.iter().any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting)));
         assert!(
             drawn.items_with_prefix("misfit-").is_empty()
-                || said(frame).ends_with("fits on no node.")
+                || caption_text(frame).ends_with("fits on no node.")
                 || frame.view.over
         );
         seen += blocks.len();
@@ -65,7 +65,7 @@ fn reservations_match_the_later_start_and_end_times() {
     for (key, seconds, count) in
         [("easy-backfilling", 5.0, 1), ("conservative-backfilling", 5.0, 3), ("gang-backfill", 12.0, 1)]
     {
-        let frame = at(key, seconds);
+        let frame = frame_at(key, seconds);
         let session = frame.session();
         let bars = schedule::bars(&Model::new(&frame, &session, Lang::En));
         let reserved: Vec<_> = bars.iter().filter(|bar| bar.reserved_for.is_some()).collect();
@@ -81,13 +81,17 @@ fn reservations_match_the_later_start_and_end_times() {
 
 #[test]
 fn deadlocked_gangs_are_reported_as_stuck() {
-    let frame = at("gang-deadlock", 120.0);
-    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+    let frame = frame_at("gang-deadlock", 120.0);
+    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()], [4, 4]);
     assert_eq!(drawn.texts_of("waits-0-1"), ["A waits for room that B holds"]);
     assert_eq!(drawn.texts_of("waits-1-0"), ["B waits for room that A holds"]);
-    assert!(said(&frame).contains("A and B are stuck. They hold 8 of 8 processors"), "{}", said(&frame));
-    assert!(!said(&at("gang-deadlock", 10.0)).contains("stuck"));
+    assert!(
+        caption_text(&frame).contains("A and B are stuck. They hold 8 of 8 processors"),
+        "{}",
+        caption_text(&frame)
+    );
+    assert!(!caption_text(&frame_at("gang-deadlock", 10.0)).contains("stuck"));
 }
 
 #[test]
@@ -98,7 +102,7 @@ fn captions_match_the_scenario_summaries() {
         ("dominant-resource", 25.0, "Dominant shares: memory 67 %, processors 67 %."),
         ("team-queues", 20.0, "vision holds 100 % of the cluster and is guaranteed 25 %: it borrows the rest."),
     ] {
-        assert_eq!(said(&at(key, seconds)), caption);
+        assert_eq!(caption_text(&frame_at(key, seconds)), caption);
     }
 }
 

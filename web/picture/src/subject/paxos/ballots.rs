@@ -1,8 +1,8 @@
 //! Draws the verdict (whether a value is chosen) and the "ladder": a list with one row for each Paxos ballot, the latest on top.
 
+use super::captions;
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
-use super::captions;
 use crate::parts::{GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
 use crate::subject::{Canvas, ClickAction};
@@ -10,23 +10,23 @@ use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The width reserved at the left of a row for its ballot number.
-/*>>BADGE_WIDTH*/ const BADGE: f64 = 58.0;
-/*>>ROWS_MAX*/ const RUNGS_MAX: usize = 8;
+const BADGE_WIDTH: f64 = 58.0;
+const ROWS_MAX: usize = 8;
 
 /// Draws the verdict and the list of ballots in one card.
 pub fn draw_with_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let (top, rest) = card(svg, area).split_top(if area.height > 400.0 { 76.0 } else { 48.0 }, GAP);
-    verdict(svg, canvas, decree, top);
-    rungs(svg, canvas, decree, rest);
+    draw_verdict(svg, canvas, decree, top);
+    draw_ballot_rows(svg, canvas, decree, rest);
 }
 
 /// Draws the list of ballots in its own card.
 pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     card(svg, area);
-    rungs(svg, canvas, decree, area.inset(GAP, 5.0));
+    draw_ballot_rows(svg, canvas, decree, area.inset(GAP, 5.0));
 }
 
-/*>>draw_verdict*/ pub fn verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let (colour, [text, note]) = captions::verdict(canvas.frame, canvas.lang, decree);
     let local_area = Area { x: 0.0, y: 0.0, ..area };
     keyed_group(svg, "verdict", (area.x, area.y), |svg| {
@@ -37,8 +37,9 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
         };
         svg.rect(local_area.inset(1.0, 1.0), 8.0, style);
         let has_note = local_area.height > 40.0;
-        let (top, below) =
-            local_area.inset(0.0, 0.1 * local_area.height).split_top(if has_note { 0.48 } else { 0.8 } * local_area.height, 0.0);
+        let (top, below) = local_area
+            .inset(0.0, 0.1 * local_area.height)
+            .split_top(if has_note { 0.48 } else { 0.8 } * local_area.height, 0.0);
         let max_font_size = 12.0 * (local_area.width - 16.0) / text_width(small_style().bold(), &text);
         centred_label(
             svg,
@@ -50,10 +51,10 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
     });
 }
 
-/*>>draw_ballot_rows*/ fn rungs(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let nodes = &canvas.frame.view.control;
-    let marks = area.split_left(BADGE, 0.0).1;
-    label(svg, (area.x, area.y + 12.0), heading_style(), BADGE, canvas.translate(Text::PaxosBallots));
+    let marks = area.split_left(BADGE_WIDTH, 0.0).1;
+    label(svg, (area.x, area.y + 12.0), heading_style(), BADGE_WIDTH, canvas.translate(Text::PaxosBallots));
     for (phase, text) in FIELDS.into_iter().enumerate() {
         let group = marks.cell(phase, [2, 1], GAP);
         svg.text(group.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(text));
@@ -73,7 +74,7 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
         );
         rest.height -= 16.0;
     }
-    let count = ((rest.height / if rest.height > 200.0 { 56.0 } else { 42.0 }) as usize).clamp(1, RUNGS_MAX);
+    let count = ((rest.height / if rest.height > 200.0 { 56.0 } else { 42.0 }) as usize).clamp(1, ROWS_MAX);
     let mut ballots = decree.ballots().rev();
     for index in 0..count {
         let row = rest.cell(index, [1, count], 0.0);
@@ -81,21 +82,22 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
         let Some(attempt) = ballots.next() else { continue };
         let description = captions::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
         button(svg, ClickAction::Seek(attempt.at), &description, |svg| {
-            let draw = |svg: &mut SvgBuilder| rung(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
+            let draw =
+                |svg: &mut SvgBuilder| draw_ballot_row(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
             keyed_group(svg, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
         });
     }
 }
 
-/*>>draw_ballot_row*/ fn rung(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attempt, row: Area) {
+fn draw_ballot_row(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attempt, row: Area) {
     let colour = colour(attempt.proposer);
     let nodes = &canvas.frame.view.control;
     let is_chosen = attempt.chosen_at.is_some();
     svg.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }));
-    let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE - 10.0, 30.0);
+    let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE_WIDTH - 10.0, 30.0);
     svg.rect(badge, 15.0, Style::fill(colour));
     centred_label(svg, badge, TextStyle::new(14.0, Colour::OnTerm).bold(), &[&attempt.ballot.to_string()]);
-    let marks = Area::new(BADGE, row.height / 2.0 - 19.0, row.width - BADGE, 22.0);
+    let marks = Area::new(BADGE_WIDTH, row.height / 2.0 - 19.0, row.width - BADGE_WIDTH, 22.0);
     for phase in 0..2 {
         for (index, node) in nodes.iter().enumerate() {
             let cell = marks.cell(phase, [2, 1], GAP).cell(index, [nodes.len(), 1], 0.0);
@@ -118,5 +120,5 @@ pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: 
     }
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
-    label(svg, (BADGE + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
+    label(svg, (BADGE_WIDTH + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
 }

@@ -11,7 +11,7 @@ use switchyard::consensus::{Ballot, Datum};
 use switchyard_diagram::svg::Colour;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let decree = Decree::of(frame);
+    let decree = Decree::from_frame(frame);
     if let Some(text) = violation(frame, lang, &decree) {
         return StageCaption {
             text,
@@ -20,8 +20,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
-    let holder =
-        holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value_label(frame, lang, name), &count]));
+    let holder = lock_holder(frame)
+        .map(|(name, count)| lang.fill(Text::PaxosCaptionHolder, &[&value_label(frame, lang, name), &count]));
     let text = match (decree.chosen(), holder) {
         (_, Some(text)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
             text
@@ -33,7 +33,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         }
         (_, Some(text)) if frame.view.over => text,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
-        _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
+        _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosCaptionIdle).to_owned()),
     };
     let node_count = frame.view.control.len().to_string();
     let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
@@ -42,8 +42,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang
-            .fill(Text::PaxosSettled, &[&learned_count(frame, &decree), &node_count, &value_label(frame, lang, chosen.value)]),
+        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang.fill(
+            Text::PaxosSettled,
+            &[&learned_count(frame, &decree), &node_count, &value_label(frame, lang, chosen.value)],
+        ),
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
     };
@@ -51,7 +53,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let decree = Decree::of(frame);
+    let decree = Decree::from_frame(frame);
     let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)));
     for node in &frame.view.control {
         let [promised, accepted] = decree.acceptor_ballots(node);
@@ -65,12 +67,13 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
-    if let Some((first, second)) = decree.chosen().zip(decree.contradiction()) {
-        let [first, second] = [first, second].map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
-        return Some(lang.fill(Text::PaxosSaysTwo, &[&first[0], &first[1], &second[0], &second[1]]));
+    if let Some((first, second)) = decree.chosen().zip(decree.conflicting_choice()) {
+        let [first, second] =
+            [first, second].map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
+        return Some(lang.fill(Text::PaxosCaptionTwo, &[&first[0], &first[1], &second[0], &second[1]]));
     }
     let name = frame.replica_name(frame.view.broken?.replica);
-    Some(lang.fill(Text::PaxosSaysBroken, &[&name]))
+    Some(lang.fill(Text::PaxosCaptionBroken, &[&name]))
 }
 
 fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
@@ -84,36 +87,39 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         )
     };
     Some(match decree.last_event? {
-        LastEvent::Prepared(index) => lang.fill(Text::PaxosSaysPrepared, &[&attempt_details(index).1, &attempt_details(index).2]),
+        LastEvent::Prepared(index) => {
+            lang.fill(Text::PaxosCaptionPrepared, &[&attempt_details(index).1, &attempt_details(index).2])
+        }
         LastEvent::Proposed(index) => {
             let (attempt, proposer, ballot, value) = attempt_details(index);
-            let text = if attempt.adopted.is_some() { Text::PaxosSaysAdopted } else { Text::PaxosSaysProposed };
+            let text = if attempt.adopted.is_some() { Text::PaxosCaptionAdopted } else { Text::PaxosCaptionProposed };
             lang.fill(text, &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()])
         }
-        LastEvent::Refused(index, node, promised) => {
-            lang.fill(Text::PaxosSaysRefused, &[&frame.replica_name(node), &attempt_details(index).2, &promised.to_string()])
-        }
+        LastEvent::Refused(index, node, promised) => lang.fill(
+            Text::PaxosCaptionRefused,
+            &[&frame.replica_name(node), &attempt_details(index).2, &promised.to_string()],
+        ),
         LastEvent::Chosen(index) => {
             let (attempt, _, ballot, value) = attempt_details(index);
             let acceptors = vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
-            lang.fill(Text::PaxosSaysChosen, &[&value, &acceptors, &ballot])
+            lang.fill(Text::PaxosCaptionChosen, &[&value, &acceptors, &ballot])
         }
         LastEvent::Learned(node) => {
             let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
-            lang.fill(Text::PaxosSaysLearned, &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)])
+            lang.fill(Text::PaxosCaptionLearned, &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)])
         }
         LastEvent::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
     })
 }
 
 /// Returns the latest lock that any node knows of, and the formatted number of chosen entries.
-/*>>lock_holder*/ fn holder(frame: &Frame) -> Option<(Value, String)> {
+fn lock_holder(frame: &Frame) -> Option<(Value, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
     (lock != Ballot::NONE).then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
 }
 
 fn learned_count(frame: &Frame, decree: &Decree) -> String {
-    frame.view.control.iter().filter(|node| decree.is_known_to(node.id)).count().to_string()
+    frame.view.control.iter().filter(|node| decree.is_learned_by(node.id)).count().to_string()
 }
 
 /// Returns the colour, headline and note of the banner that shows which value, if any, is chosen.
@@ -121,7 +127,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 
     let node_count = frame.view.control.len().to_string();
     let value_of = |attempt: &Attempt| value_label(frame, lang, attempt.value);
     let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
-    match (decree.chosen(), decree.contradiction(), holder(frame)) {
+    match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
         (Some(first), Some(second), _) => {
             (Colour::Bad, [lang.fill(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]), rule])
         }
@@ -172,7 +178,13 @@ pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &At
 }
 
 /// Returns three texts for a message: its label with the value, its label without it, and a note on anything else it reports.
-pub fn message_labels(frame: &Frame, lang: Lang, decree: &Decree, ballot_event: BallotEvent, name: &str) -> [String; 3] {
+pub fn message_labels(
+    frame: &Frame,
+    lang: Lang,
+    decree: &Decree,
+    ballot_event: BallotEvent,
+    name: &str,
+) -> [String; 3] {
     let attempt = &decree.attempts[ballot_event.attempt];
     let short = format!("{name} {}", attempt.ballot);
     let value = value_label(frame, lang, attempt.value);

@@ -11,9 +11,9 @@ use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::ControlView;
 
 /// The maximum number of recent events that are read.
-/*>>EVENT_WINDOW*/ const LOOK_BACK: usize = 12_000;
+const EVENT_WINDOW: usize = 12_000;
 /// The number of chosen values at which reading the trace backwards stops.
-/*>>CHOSEN_VALUES_MAX*/ const CHOICES: usize = 4;
+const CHOSEN_VALUES_MAX: usize = 4;
 
 /// A proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,23 +91,23 @@ pub struct Decree {
 }
 
 impl Decree {
-    /*>>from_frame*/ pub fn of(frame: &Frame) -> Self {
+    pub fn from_frame(frame: &Frame) -> Self {
         let trace = frame.trace();
         let mut chosen_count = 0;
         let is_in_window = |event: &&Event| {
             chosen_count += usize::from(matches!(paxos_reason(event), Some(Why::Chosen { .. })));
-            chosen_count < CHOICES
+            chosen_count < CHOSEN_VALUES_MAX
         };
-        let count = trace.until(frame.view.next).rev().take(LOOK_BACK).take_while(is_in_window).count();
+        let count = trace.until(frame.view.next).rev().take(EVENT_WINDOW).take_while(is_in_window).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut lock_index = None;
         for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
-            decree.read(event, lock_index.take());
+            decree.apply_event(event, lock_index.take());
             if let Some(Why::WantsLock { decree, .. }) = paxos_reason(event) {
                 lock_index = Some(decree);
             }
         }
-        decree.is_truncated = count == LOOK_BACK && decree.latest == 0;
+        decree.is_truncated = count == EVENT_WINDOW && decree.latest == 0;
         decree
     }
 
@@ -122,18 +122,21 @@ impl Decree {
     }
 
     /// Returns a ballot in which a second, different value was chosen, which violates safety.
-    /*>>conflicting_choice*/ pub fn contradiction(&self) -> Option<&Attempt> {
+    pub fn conflicting_choice(&self) -> Option<&Attempt> {
         let first = self.chosen()?.value;
         self.ballots().find(|other| other.chosen_at.is_some() && ![first, Value::Unknown].contains(&other.value))
     }
 
-    /*>>is_learned_by*/ pub fn is_known_to(&self, node: ReplicaId) -> bool {
+    pub fn is_learned_by(&self, node: ReplicaId) -> bool {
         self.first_unlearned[node.index()] > self.latest
     }
 
     /// Returns the ballot information for the event `seq`, if it belongs to a ballot.
     pub fn ballot_event(&self, seq: Seq) -> Option<BallotEvent> {
-        self.ballot_events.binary_search_by_key(&seq, |ballot_event| ballot_event.seq).ok().map(|index| self.ballot_events[index])
+        self.ballot_events
+            .binary_search_by_key(&seq, |ballot_event| ballot_event.seq)
+            .ok()
+            .map(|index| self.ballot_events[index])
     }
 
     pub fn value_of(&self, ballot: Ballot) -> Value {
@@ -147,17 +150,19 @@ impl Decree {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
                 parse_ballot(&details.durable.get(phase)?.1)
             }
-            _ => self.highest(node.id, phase, self.latest),
+            _ => self.highest_agreed_ballot(node.id, phase, self.latest),
         })
     }
 
     /// Returns the highest ballot of `decree` that `node` has agreed to in `phase` or a later phase.
-    /*>>highest_agreed_ballot*/ fn highest(&self, node: ReplicaId, phase: usize, decree: usize) -> Option<Ballot> {
-        let agreed = |attempt: &&Attempt| attempt.decree == decree && attempt.agreed[phase].union(attempt.agreed[1]).contains(node);
+    fn highest_agreed_ballot(&self, node: ReplicaId, phase: usize, decree: usize) -> Option<Ballot> {
+        let agreed = |attempt: &&Attempt| {
+            attempt.decree == decree && attempt.agreed[phase].union(attempt.agreed[1]).contains(node)
+        };
         self.attempts.iter().rev().filter(agreed).take(8).map(|attempt| attempt.ballot).max()
     }
 
-    /*>>apply_event*/ fn read(&mut self, event: &Event, lock_index: Option<Index>) {
+    fn apply_event(&mut self, event: &Event, lock_index: Option<Index>) {
         let node = if let Site::Control(node) = event.site { Some(node) } else { None };
         let ballot_event = match (&event.kind, node) {
             (EventKind::Protocol { .. }, Some(node)) => self.on_reason(event, node, lock_index),
@@ -249,7 +254,9 @@ impl Decree {
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         // A retransmission has no causing event, and the cause of `Chosen` may already belong to the next ballot.
-        let latest_from_sender = |predicate: fn(&Attempt) -> bool| self.attempts.iter().rposition(|attempt| attempt.proposer == node && predicate(attempt));
+        let latest_from_sender = |predicate: fn(&Attempt) -> bool| {
+            self.attempts.iter().rposition(|attempt| attempt.proposer == node && predicate(attempt))
+        };
         let attempt_index = match name {
             "Chosen" => latest_from_sender(|attempt| attempt.chosen_at.is_some())?,
             "Prepare" | "Accept" if cause.is_none() => latest_from_sender(|_| true)?,
@@ -259,7 +266,7 @@ impl Decree {
         let mut reported_ballot = None;
         match name {
             "Promise" => {
-                reported_ballot = self.highest(node, 1, attempt.decree);
+                reported_ballot = self.highest_agreed_ballot(node, 1, attempt.decree);
                 self.agree(attempt_index, 0, node, event.at);
             }
             "Accept" => self.propose(attempt_index, event.at),
@@ -268,7 +275,12 @@ impl Decree {
             "Values" => self.attempts[attempt_index].is_late = true,
             _ => {}
         }
-        Some(BallotEvent { seq: event.seq, attempt: attempt_index, phase: usize::from(name == "Accept"), reported_ballot })
+        Some(BallotEvent {
+            seq: event.seq,
+            attempt: attempt_index,
+            phase: usize::from(name == "Accept"),
+            reported_ballot,
+        })
     }
 
     /// Records the start of phase 2. The proposer's own acceptor replies without a message.
@@ -295,7 +307,7 @@ impl Decree {
     }
 
     fn learn(&mut self, node: ReplicaId, first_unlearned: usize) {
-        if !self.is_known_to(node) && first_unlearned > self.latest {
+        if !self.is_learned_by(node) && first_unlearned > self.latest {
             self.last_event = Some(LastEvent::Learned(node));
         }
         self.first_unlearned[node.index()] = self.first_unlearned[node.index()].max(first_unlearned);

@@ -1,7 +1,7 @@
 //! Draws Paxos nodes: an acceptor with its promised and accepted ballots, and a proposer with its ballot and phase.
 
-use super::decree::{Attempt, Decree};
 use super::captions;
+use super::decree::{Attempt, Decree};
 use crate::numbers::format_duration;
 use crate::parts::{centred_label, heading_style, label, name_style, pending_style, small_style, text_width};
 use crate::subject::canvas::{button, keyed_group};
@@ -38,15 +38,19 @@ pub fn fields(card: Area) -> [Area; 2] {
     [0, 1].map(|index| right.cell(index, [1, 2], 3.0 + 0.3 * margin))
 }
 
-/*>>draw_acceptor*/ pub fn acceptor(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
+pub fn draw_acceptor(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
     let local_area = Area { x: 0.0, y: 0.0, ..card };
     let is_down = node.health == Health::Crashed;
     let draw = |svg: &mut SvgBuilder| {
         let style = Style::fill(if is_down { Colour::BadWash } else { Colour::Panel });
         let edge =
-            if decree.is_known_to(node.id) { style.edge(Colour::Good, 1.5) } else { style.edge(Colour::Line, 1.0) };
-        svg.rect(local_area.inset(0.5, 0.5), 8.0, if is_down { style.edge(Colour::Bad, 1.5).dash("5 4") } else { edge });
-        title(svg, canvas, decree, node, local_area);
+            if decree.is_learned_by(node.id) { style.edge(Colour::Good, 1.5) } else { style.edge(Colour::Line, 1.0) };
+        svg.rect(
+            local_area.inset(0.5, 0.5),
+            8.0,
+            if is_down { style.edge(Colour::Bad, 1.5).dash("5 4") } else { edge },
+        );
+        draw_title(svg, canvas, decree, node, local_area);
         for (phase, (field, ballot)) in fields(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate() {
             if field.x > 78.0 && !is_flat(local_area) {
                 label(
@@ -80,7 +84,7 @@ pub fn fields(card: Area) -> [Area; 2] {
 }
 
 /// Draws an acceptor's name and, if there is space, whether it is down or has learned the value.
-/*>>draw_title*/ fn title(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
+fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &ControlView, card: Area) {
     let style = TextStyle::new(13.0, Colour::Text).bold();
     if is_flat(card) {
         return centred_label(svg, Area { width: 32.0, ..card }, style, &[&node.name]);
@@ -94,7 +98,7 @@ pub fn fields(card: Area) -> [Area; 2] {
     let (colour, text) = match (node.health, decree.chosen()) {
         (Health::Crashed, _) => (Colour::Bad, canvas.translate(Text::Crashed).to_owned()),
         (Health::Paused, _) => (Colour::Bad, canvas.translate(Text::Paused).to_owned()),
-        (_, Some(chosen)) if decree.is_known_to(node.id) && decree.contradiction().is_none() => (
+        (_, Some(chosen)) if decree.is_learned_by(node.id) && decree.conflicting_choice().is_none() => (
             Colour::Good,
             canvas.fill(Text::PaxosKnows, &[&captions::value_label(canvas.frame, canvas.lang, chosen.value)]),
         ),
@@ -112,9 +116,10 @@ pub fn disc(area: Area) -> ((f64, f64), f64) {
 }
 
 /// Draws a proposer with its latest ballot, or a placeholder if `attempt` is `None`.
-/*>>draw_proposer*/ pub fn proposer(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: Option<&Attempt>, area: Area) {
+pub fn draw_proposer(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: Option<&Attempt>, area: Area) {
     let ((x, y), radius) = disc(area);
-    let Some((attempt, node)) = attempt.and_then(|attempt| Some((attempt, canvas.frame.replica(attempt.proposer)?))) else {
+    let Some((attempt, node)) = attempt.and_then(|attempt| Some((attempt, canvas.frame.replica(attempt.proposer)?)))
+    else {
         svg.circle(x, y, radius, pending_style());
         let lines = [
             (heading_style(), canvas.translate(Text::PaxosProposer)),
@@ -172,7 +177,7 @@ pub fn disc(area: Area) -> ((f64, f64), f64) {
 
 /// Returns labels for a proposer's phase, its progress towards a majority, and the time until its next ballot.
 fn progress(canvas: &Canvas, decree: &Decree, attempt: &Attempt, node: &ControlView) -> [String; 3] {
-    if node.health == Health::Crashed || decree.is_known_to(node.id) {
+    if node.health == Health::Crashed || decree.is_learned_by(node.id) {
         let text = if node.health == Health::Crashed { Text::Crashed } else { Text::PaxosDone };
         return [canvas.translate(text).to_owned(), String::new(), String::new()];
     }

@@ -1,8 +1,8 @@
 //! The layout of proposers and acceptors, and the messages between them.
 
+use super::captions;
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, colour};
-use super::captions;
 use crate::parts::{centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
@@ -22,7 +22,7 @@ struct ProposerLayout {
     /// The point at the proposer where its messages start and end.
     port: Point,
     /// The point at each acceptor where the proposer's messages start and end.
-    /*>>acceptor_ports*/ ends: Vec<Point>,
+    acceptor_ports: Vec<Point>,
     /// The area available for message labels.
     lane: Area,
 }
@@ -30,13 +30,16 @@ struct ProposerLayout {
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let proposers = proposers(decree, if canvas.is_narrow() { 3 } else { 4 });
     let count = proposers.len().max(2);
-    let (cards, layouts) =
-        if canvas.is_narrow() { in_rows(svg, canvas, area, count) } else { in_columns(svg, canvas, area, count) };
+    let (cards, layouts) = if canvas.is_narrow() {
+        lay_out_in_rows(svg, canvas, area, count)
+    } else {
+        lay_out_in_columns(svg, canvas, area, count)
+    };
     for (layout, attempt) in layouts.iter().zip(&proposers) {
-        links(svg, canvas, layout, attempt.proposer);
+        draw_links(svg, canvas, layout, attempt.proposer);
     }
     for (node, card) in canvas.frame.view.control.iter().zip(cards) {
-        nodes::acceptor(svg, canvas, decree, node, card);
+        nodes::draw_acceptor(svg, canvas, decree, node, card);
     }
     let mut occupied = Vec::new();
     let mut labels = Vec::new();
@@ -46,7 +49,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) 
         labels.extend(draw_arrow(svg, canvas, decree, message, (&proposers, &layouts)));
     }
     for (index, layout) in layouts.iter().enumerate() {
-        nodes::proposer(svg, canvas, decree, proposers.get(index).copied(), layout.area);
+        nodes::draw_proposer(svg, canvas, decree, proposers.get(index).copied(), layout.area);
     }
     labels.iter().for_each(|label| label.draw(svg, &mut occupied));
 }
@@ -56,7 +59,8 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     let mut latest: Vec<&Attempt> = Vec::new();
     for attempt in decree.ballots() {
         let existing = latest.iter().position(|other| other.proposer == attempt.proposer);
-        match existing.or_else(|| (0..latest.len()).min_by_key(|index| latest[*index].seq).filter(|_| latest.len() == limit))
+        match existing
+            .or_else(|| (0..latest.len()).min_by_key(|index| latest[*index].seq).filter(|_| latest.len() == limit))
         {
             Some(index) => latest[index] = attempt,
             None => latest.push(attempt),
@@ -66,7 +70,12 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
 }
 
 /// Lays out the acceptors in a column with proposers on both sides, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
-/*>>lay_out_in_columns*/ fn in_columns(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
+fn lay_out_in_columns(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    area: Area,
+    proposers: usize,
+) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let width = (0.23 * area.width).clamp(176.0, 230.0);
     let column = Area::new(area.middle().0 - width / 2.0, area.y + 20.0, width, area.height - 20.0);
@@ -87,7 +96,8 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
     let proposer_width = (0.15 * area.width).clamp(112.0, 150.0);
     let layout = |index: usize| {
         let is_left = index.is_multiple_of(2);
-        let (x, edge) = if is_left { (area.x, column.x - 3.0) } else { (area.right() - proposer_width, column.right() + 3.0) };
+        let (x, edge) =
+            if is_left { (area.x, column.x - 3.0) } else { (area.right() - proposer_width, column.right() + 3.0) };
         let side = Area::new(x, column.y, proposer_width, column.height);
         let proposer_area = side.cell(index / 2, [1, (proposers + usize::from(is_left)) / 2], 0.0);
         let (middle, radius) = nodes::disc(proposer_area);
@@ -98,17 +108,27 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
             column.height,
         );
         let port = (middle.0 + if is_left { radius + 7.0 } else { -radius - 7.0 }, middle.1);
-        ProposerLayout { area: proposer_area, port, ends: cards.iter().map(|card| (edge, card.middle().1)).collect(), lane }
+        ProposerLayout {
+            area: proposer_area,
+            port,
+            acceptor_ports: cards.iter().map(|card| (edge, card.middle().1)).collect(),
+            lane,
+        }
     };
     let layouts = (0..proposers).map(layout).collect();
     (cards, layouts)
 }
 
 /// Lays out the proposers in a row above the acceptors, and draws the headings. Returns the acceptors' areas and the proposers' layouts.
-/*>>lay_out_in_rows*/ fn in_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<ProposerLayout>) {
+fn lay_out_in_rows(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    area: Area,
+    proposers: usize,
+) -> (Vec<Area>, Vec<ProposerLayout>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
-    let (lane, below) = rest.split_top(rest.height - if canvas.is_low() { 72.0 } else { 90.0 }, 2.0);
+    let (lane, below) = rest.split_top(rest.height - if canvas.is_short() { 72.0 } else { 90.0 }, 2.0);
     let (names, row) = below.split_left(if count <= 5 { 60.0 } else { 0.0 }, 0.0);
     let cards: Vec<_> = (0..count).map(|index| row.cell(index, [count, 1], 3.0)).collect();
     label(
@@ -125,16 +145,16 @@ fn proposers(decree: &Decree, limit: usize) -> Vec<&Attempt> {
         let proposer_area = above.cell(index, [proposers, 1], 4.0);
         let shift = 8.0 * index as f64 - 4.0;
         let ends = cards.iter().map(|card| (card.middle().0 + shift, lane.bottom())).collect();
-        ProposerLayout { area: proposer_area, port: (proposer_area.middle().0, lane.y), ends, lane }
+        ProposerLayout { area: proposer_area, port: (proposer_area.middle().0, lane.y), acceptor_ports: ends, lane }
     };
     let layouts = (0..proposers).map(layout).collect();
     (cards, layouts)
 }
 
 /// Draws a proposer's links: dotted to the acceptor on the same node, and red where the network is cut.
-/*>>draw_links*/ fn links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, proposer: ReplicaId) {
+fn draw_links(svg: &mut SvgBuilder, canvas: &Canvas, layout: &ProposerLayout, proposer: ReplicaId) {
     let view = &canvas.frame.view;
-    for (node, end) in view.control.iter().zip(&layout.ends) {
+    for (node, end) in view.control.iter().zip(&layout.acceptor_ports) {
         let source = Site::Control(proposer);
         let target = Site::Control(node.id);
         let style = if node.id == proposer {
@@ -175,16 +195,17 @@ fn draw_arrow(
     let is_request = matches!(name.name(), "Prepare" | "Accept" | "Chosen");
     let (proposer, acceptor) = if is_request { (from, to) } else { (to, from) };
     let layout = &layouts[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
-    let end = *layout.ends.get(acceptor.index())?;
+    let end = *layout.acceptor_ports.get(acceptor.index())?;
     let segment = if is_request { [layout.port, end] } else { [end, layout.port] };
     let colour = if message.granted == Some(false) { Colour::Bad } else { colour(proposer) };
     svg.line(
         [segment[0].0, segment[0].1, segment[1].0, segment[1].1],
         Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
-    svg.head(segment[0], segment[1], colour);
+    svg.arrowhead(segment[0], segment[1], colour);
     let progress = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let texts = captions::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
+    let texts =
+        captions::message_labels(canvas.frame, canvas.lang, decree, decree.ballot_event(message.id)?, name.name());
     Some(Label { segment, progress: progress.min(1.0), lane: layout.lane, colour, is_request, texts })
 }
 
@@ -200,7 +221,8 @@ impl Label {
         )
         .bold();
         let max_width = if lane.width > lane.height && !is_large { lane.width / 3.0 } else { lane.width };
-        let text = self.texts[..2].iter().find(|text| text_width(style, text) + 12.0 <= max_width).unwrap_or(&self.texts[1]);
+        let text =
+            self.texts[..2].iter().find(|text| text_width(style, text) + 12.0 <= max_width).unwrap_or(&self.texts[1]);
         let note = Some(&self.texts[2])
             .filter(|note| is_large && !note.is_empty() && text_width(small_style(), note) < lane.width);
         let width = text_width(style, text) + 12.0;
@@ -215,8 +237,9 @@ impl Label {
             let x = (x - total_size.0 / 2.0).min(lane.right() - total_size.0).max(lane.x);
             Area::new(x, (y - height / 2.0).min(lane.bottom() - total_size.1).max(lane.y), total_size.0, total_size.1)
         };
-        let is_free = |area: &Area| total_size.0 <= lane.width && !occupied.iter().any(|other| other.meets(*area));
-        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(candidate_area).into_iter().find(is_free) else {
+        let is_free = |area: &Area| total_size.0 <= lane.width && !occupied.iter().any(|other| other.overlaps(*area));
+        let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(candidate_area).into_iter().find(is_free)
+        else {
             let (x, y) = point_at(self.progress);
             return svg.circle(x, y, 4.0, Style::fill(self.colour));
         };

@@ -9,21 +9,21 @@ use switchyard::consensus::{Datum, paxos};
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 
-/*>>MANY_DECREES*/ const BUSY: &str = "version: 1
+const MANY_DECREES: &str = "version: 1
 until: 1s
 control: paxos
 nodes: [{count: 2}]
 workload: [{class: a, arrivals: {deterministic: {every: 30ms}}, service: {fixed: 20ms}}]
 network: {latency: {uniform: {low: 2ms, high: 9ms}}, loss: 0.05}
 script: [{at: 10ms, timeout: n1}, {at: 400ms, crash: n1}]";
-/*>>NINE_NODES*/ const CROWD: &str = "version: 1
+const NINE_NODES: &str = "version: 1
 until: 200ms
 control: {paxos: {nodes: 9, election_timeout_min: 12ms, election_timeout_max: 14ms, heartbeat: 10ms}}
 nodes: []
 network: {latency: {fixed: 10ms}}";
-/*>>SINGLE_NODE*/ const ALONE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes: []";
+const SINGLE_NODE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes: []";
 
-/*>>caption_at*/ fn said(player: &mut Player, at: Time) -> String {
+fn caption_at(player: &mut Player, at: Time) -> String {
     player.seek(at);
     (PICTURE.caption)(&player.frame(), Lang::En).text
 }
@@ -34,21 +34,24 @@ fn outcome(scenario: Scenario) -> (usize, bool) {
     player.seek(Time::NEVER);
     let frame = player.frame();
     let has_entries = player.view().control_tally.entries > 0;
-    let decree = Decree::of(&frame);
+    let decree = Decree::from_frame(&frame);
     assert_eq!(decree.chosen().is_some(), has_entries);
     (decree.ballots().count(), has_entries)
 }
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    check::assert_is_sound(PictureKind::Paxos, &[BUSY, CROWD, ALONE, paxos::PROFILE.mistakes[1].example]);
+    check::assert_is_sound(
+        PictureKind::Paxos,
+        &[MANY_DECREES, NINE_NODES, SINGLE_NODE, paxos::PROFILE.mistakes[1].example],
+    );
 }
 
 #[test]
 fn ballots_match_the_durable_state_of_the_acceptors() {
     check::for_each_frame(&mut check::player("paxos-duel"), 23, |frame| {
-        let decree = Decree::of(frame);
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let decree = Decree::from_frame(frame);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         for node in &frame.view.control {
             for (phase, (_, stored)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
                 let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
@@ -81,11 +84,11 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
         (31, "n1 has a majority of promises in ballot 1.1 and proposes “n1”."),
         (1, "No node has started a ballot yet."),
     ] {
-        assert_eq!(said(&mut player, if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }), caption);
+        assert_eq!(caption_at(&mut player, if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }), caption);
     }
     let lock = builtin::scenario("paxos-lock").unwrap();
     let early = knob(&lock, Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
-    assert!(said(&mut Player::new(early).unwrap(), Time::NEVER).starts_with("“n3” was chosen in ballot 1.3"));
+    assert!(caption_at(&mut Player::new(early).unwrap(), Time::NEVER).starts_with("“n3” was chosen in ballot 1.3"));
 }
 
 #[test]
@@ -110,7 +113,7 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
 #[test]
 fn caption_reports_a_violation_for_every_deliberate_bug() {
     for mistake in paxos::PROFILE.mistakes {
-        let caption = said(&mut check::player(mistake.example), Time::NEVER);
+        let caption = caption_at(&mut check::player(mistake.example), Time::NEVER);
         assert!(caption.starts_with("Safety violated"), "{}: {caption}", mistake.key);
     }
 }

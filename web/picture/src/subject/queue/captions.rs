@@ -16,7 +16,7 @@ use switchyard::trace::{Event, EventKind, Rule};
 const NAMED_MAX: usize = 6;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let model = Model::of(frame, lang);
+    let model = Model::from_frame(frame, lang);
     let tally = &frame.view.tally;
     if frame.view.over {
         let [done, arrived] = [tally.completed, tally.arrived].map(|count| count.to_string());
@@ -32,14 +32,17 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         [] => lang.fill(Text::QueueNoneRuns, &[&model.waiting_count.to_string()]),
         running => {
             let text = if running.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
-            lang.fill(text, &[&names(&model, running), lang.translate(model.order.rule), &model.waiting_count.to_string()])
+            lang.fill(
+                text,
+                &[&names(&model, running), lang.translate(model.order.rule), &model.waiting_count.to_string()],
+            )
         }
     };
     StageCaption { text: sentence, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let model = Model::of(frame, lang);
+    let model = Model::from_frame(frame, lang);
     let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
     let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
     let StageCaption { text: sentence, detail } = caption(frame, lang);
@@ -93,14 +96,18 @@ fn describe_event(model: &Model, event: &Event) -> String {
         EventKind::TaskPreempted { task, why, remaining, .. } if why.rule == Rule::Slice => {
             let entry = model.waiting_entry(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
             match entry.filter(|_| model.order.measure == Measure::Level) {
-                Some(entry) => lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(entry.key) + 1).to_string()]),
+                Some(entry) => {
+                    lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(entry.key) + 1).to_string()])
+                }
                 None => lang.fill(Text::QueueSliceOver, &[&name(task), &duration_label(remaining)]),
             }
         }
         EventKind::TaskBlocked { task, until, .. } => {
             lang.fill(Text::QueueBlocks, &[&name(task), &duration_label(until.since(event.at))])
         }
-        EventKind::TaskStarted { task, .. } if model.detail(task).is_some_and(|detail| detail.task.arrival == event.at) => {
+        EventKind::TaskStarted { task, .. }
+            if model.detail(task).is_some_and(|detail| detail.task.arrival == event.at) =>
+        {
             lang.fill(Text::QueueStartsAtOnce, &[&name(task)])
         }
         EventKind::TaskStarted { task, .. } => lang.fill(Text::QueueStarts, &[&name(task), &waited(task)]),

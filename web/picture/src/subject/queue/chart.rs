@@ -17,10 +17,10 @@ use switchyard::ids::{ClassId, TaskId};
 use switchyard::view::{Span, TaskDetail, TaskPhase, TaskStatus};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
-/*>>AXIS_HEIGHT*/ const AXIS: f64 = 22.0;
-/*>>ROW_HEIGHT_MIN*/ const ROW_MIN: f64 = 13.0;
+const AXIS_HEIGHT: f64 = 22.0;
+const ROW_HEIGHT_MIN: f64 = 13.0;
 /// The minimum average width of a bar, in pixels, when the workload is a stream of tasks.
-/*>>MEAN_BAR_WIDTH_MIN*/ const BAR: f64 = 22.0;
+const MEAN_BAR_WIDTH_MIN: f64 = 22.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(svg, area);
@@ -30,11 +30,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     // If there are several processors, the Gantt chart has a row per processor instead of a row per level.
     let has_one_processor = model.frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
     let levels = if has_one_processor { model.level_rows(canvas.area.height) } else { 1 };
-    let spare = inner.height - AXIS - ROW_MIN * slots as f64;
-    let has_rows = spare >= (ROW_MIN * levels as f64).max(20.0);
+    let spare = inner.height - AXIS_HEIGHT - ROW_HEIGHT_MIN * slots as f64;
+    let has_rows = spare >= (ROW_HEIGHT_MIN * levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that demotions and boosts are visible.
     let preferred_height = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * levels as f64);
-    let strip_height = if has_rows { spare.min(preferred_height) } else { inner.height - AXIS + 4.0 };
+    let strip_height = if has_rows { spare.min(preferred_height) } else { inner.height - AXIS_HEIGHT + 4.0 };
     let names_width = rows
         .iter()
         .map(|row| text_width(heading_style(), &row.name) + 10.0)
@@ -50,24 +50,28 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         230.0
     };
     let strip = Area::new(inner.x + names_width, inner.y, inner.width - names_width - side_width - 8.0, strip_height);
-    let scale = Scale::new(strip, window(model, strip.width));
+    let scale = Scale::new(strip, time_window(model, strip.width));
     svg.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
-    processor(svg, model, scale, levels);
+    draw_gantt_chart(svg, model, scale, levels);
     let now_style = Style::line(Colour::Accent, 1.5);
     svg.line(
         [scale.x(model.recent_bars.now), strip.y - 3.0, scale.x(model.recent_bars.now), strip.bottom() + 3.0],
         now_style,
     );
     if !has_rows {
-        return rows.iter().filter_map(|row| row.task).for_each(|detail| estimate(svg, detail, scale));
+        return rows.iter().filter_map(|row| row.task).for_each(|detail| draw_estimate(svg, detail, scale));
     }
-    side_title(svg, canvas.translate(title), Area::new(strip.right() + 16.0, inner.y, side_width - 8.0, strip_height + AXIS));
-    let below = with_footer(svg, canvas, model, inner.split_top(strip_height, AXIS).1, slots);
-    table(svg, model, &rows, (below, slots), scale);
+    draw_metric_heading(
+        svg,
+        canvas.translate(title),
+        Area::new(strip.right() + 16.0, inner.y, side_width - 8.0, strip_height + AXIS_HEIGHT),
+    );
+    let below = draw_footer(svg, canvas, model, inner.split_top(strip_height, AXIS_HEIGHT).1, slots);
+    draw_rows(svg, model, &rows, (below, slots), scale);
 }
 
 /// Draws `rows` into `area`, which is divided into `slots` lines. Names go to the left of the time axis and metrics to its right.
-/*>>draw_rows*/ fn table(svg: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
+fn draw_rows(svg: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
     let strip = scale.area;
     let now = scale.x(model.recent_bars.now);
     svg.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).opacity(0.6));
@@ -83,10 +87,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             strip.x - area.x - 8.0,
             &row.name,
         );
-        history(svg, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
+        draw_history(svg, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
         let cell = line.split_left(strip.right() - area.x + 16.0, 0.0).1;
         keyed_group(svg, &format!("row-{index}"), (cell.x, cell.middle().1), |svg| {
-            row_metric(svg, row, colour, cell.width, max_value)
+            draw_row_metric(svg, row, colour, cell.width, max_value)
         });
     }
 }
@@ -109,7 +113,7 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 }
 
 /// Draws a footer if there is space: the queue length over time for a stream of tasks, or else the legend. Returns the area left for the rows.
-/*>>draw_footer*/ fn with_footer(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
+fn draw_footer(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
     let has_deadlines = model.has_deadlines();
     let rows_height = 24.0 * rows as f64;
     if model.listed.is_none() && !has_deadlines && area.height >= rows_height + 100.0 {
@@ -135,29 +139,31 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 }
 
 /// Returns the time range to show: the whole run for a short list of tasks, or as much recent history as is legible for a stream.
-/*>>time_window*/ fn window(model: &Model, width: f64) -> (Time, Time) {
+fn time_window(model: &Model, width: f64) -> (Time, Time) {
     let recent = &model.recent_bars;
     let until = model.frame.view.until;
     if let Some(listed) = model.listed {
         return recent.window(model.frame, listed.end);
     }
-    let bars = (width / if model.has_deadlines() { 2.0 * BAR } else { BAR }).max(7.0) as u64;
+    let bars =
+        (width / if model.has_deadlines() { 2.0 * MEAN_BAR_WIDTH_MIN } else { MEAN_BAR_WIDTH_MIN }).max(7.0) as u64;
     let span = match recent.bars.len() as u64 {
         0..8 => ticks::timeline_end(recent.now).0.max(60 * SECOND),
         count => ticks::time_step(Duration(recent.now.since(recent.from).0 / count * bars), 1).0,
     };
-    let to = (recent.now.0 + span / 16).max(span).min(if model.frame.view.over { recent.now.0 } else { until.0 }).max(1);
+    let to =
+        (recent.now.0 + span / 16).max(span).min(if model.frame.view.over { recent.now.0 } else { until.0 }).max(1);
     // Tasks older than the oldest loaded one would have bars, but neither arrival nor deadline marks.
     (Time(to.saturating_sub(span)).max(recent.from).min(Time(to - 1)), Time(to))
 }
 
 /// Draws the Gantt chart of the processor, with time labels at the bars' boundaries if they fit.
-/*>>draw_gantt_chart*/ fn processor(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
+fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
     let strip = scale.area;
     let recent = &model.recent_bars;
     let mut bars = Bars::default();
     let runs = || recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
-    let levels = Some(levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
+    let levels = Some(levels).filter(|levels| *levels > 1 && strip.height >= ROW_HEIGHT_MIN * *levels as f64);
     let lane = |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
     for level in 0..levels.unwrap_or(0) {
@@ -176,17 +182,25 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     times.dedup();
     let labels_fit = model.listed.is_some() && (times.len() as f64) < strip.width / 16.0 && scale.span.1.0 >= SECOND;
     let bounds = times.iter().chain([&scale.span.1]).map(|at| (*at, format_trimmed(at.as_secs_f64(), 2)));
-    time_labels(svg, scale, strip.bottom(), recent.now, &if labels_fit { bounds.collect() } else { round_times(scale) });
+    time_labels(
+        svg,
+        scale,
+        strip.bottom(),
+        recent.now,
+        &if labels_fit { bounds.collect() } else { round_times(scale) },
+    );
 }
 
 /// Draws the arrivals, waits, runs, I/O and deadlines of the tasks in `row`.
-/*>>draw_history*/ fn history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
-    let belongs_to_row = |task: TaskId, class: ClassId| row.task.map_or(class == row.class, |detail| detail.task.id == task);
+fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
+    let belongs_to_row =
+        |task: TaskId, class: ClassId| row.task.map_or(class == row.class, |detail| detail.task.id == task);
     let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
     let lane = scale.area.inset(0.0, (0.18 * scale.area.height).max((scale.area.height - 26.0) / 2.0));
     let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.recent_bars.now);
     let is_visible = |detail: &&TaskDetail| detail.status != TaskStatus::Rejected && end(detail) >= scale.span.0;
-    let tasks = || model.tasks.iter().filter(|detail| belongs_to_row(detail.task.id, detail.task.class)).filter(is_visible);
+    let tasks =
+        || model.tasks.iter().filter(|detail| belongs_to_row(detail.task.id, detail.task.class)).filter(is_visible);
     let y = lane.middle().1;
     let mut waits = String::new();
     let mut reached = Time::ZERO;
@@ -210,16 +224,16 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
         if is_sparse && detail.task.arrival >= scale.span.0 {
             svg.circle(scale.x(detail.task.arrival), y, 3.5, Style::fill(Colour::Panel).edge(colour, 1.5));
         }
-        deadline(svg, detail, end(detail), Scale { area: lane, ..scale });
+        draw_deadline(svg, detail, end(detail), Scale { area: lane, ..scale });
     }
     if let Some(detail) = row.task {
-        estimate(svg, detail, Scale { area: lane, ..scale });
-        tick(svg, model, detail, Scale { area: lane, ..scale });
+        draw_estimate(svg, detail, Scale { area: lane, ..scale });
+        draw_completion(svg, model, detail, Scale { area: lane, ..scale });
     }
 }
 
 /// Outlines a task's predicted run time from its first start, if the prediction differs from its actual work.
-/*>>draw_estimate*/ fn estimate(svg: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
+fn draw_estimate(svg: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
     if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
         let x = scale.x(start);
         let end = scale.x(start + detail.task.predicted);
@@ -232,17 +246,17 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 }
 
 /// Draws a task's completion time, or just a check mark, after its last bar.
-/*>>draw_completion*/ fn tick(svg: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) {
+fn draw_completion(svg: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) {
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
     let style = TextStyle::new(12.0, Colour::Good);
     let x = scale.x(at) + 5.0;
     let done_label = model.lang.fill(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
     let text = if x + text_width(style, &done_label) <= scale.area.right() { &done_label } else { "✓" };
-    svg.haloed((x, scale.area.middle().1 + 4.0), style, Colour::Panel, text);
+    svg.haloed_text((x, scale.area.middle().1 + 4.0), style, Colour::Panel, text);
 }
 
 /// Marks a task's deadline with a wedge. A missed deadline gets a cross instead, with a line to `end`.
-/*>>draw_deadline*/ fn deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
+fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
     let due = detail.task.deadline;
     let lane = scale.area;
     let (x, y) = (scale.x(due), lane.y - 2.0);
@@ -261,7 +275,7 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 }
 
 /// Draws the heading of the metric column at the bottom of `area`.
-/*>>draw_metric_heading*/ fn side_title(svg: &mut SvgBuilder, title: &str, area: Area) {
+fn draw_metric_heading(svg: &mut SvgBuilder, title: &str, area: Area) {
     let style = TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::Soft).bold();
     let lines = Font::bold(style.size).wrap(title, area.width, 3);
     for (index, line) in lines.iter().rev().enumerate() {
@@ -270,7 +284,7 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
 }
 
 /// Draws a row's metric, with the origin at the middle of the cell's left edge. If `width` allows, also draws it as a bar, with the row's reference value as an outline.
-/*>>draw_row_metric*/ fn row_metric(svg: &mut SvgBuilder, row: &Row, colour: Colour, width: f64, max_value: f64) {
+fn draw_row_metric(svg: &mut SvgBuilder, row: &Row, colour: Colour, width: f64, max_value: f64) {
     let label_width = if row.mark.is_some() { 108.0 } else { 60.0 };
     label(svg, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), width - 6.0, &row.text);
     if width >= 200.0 {

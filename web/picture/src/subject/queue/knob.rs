@@ -11,7 +11,7 @@ use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::scenario::{Scenario, Source};
 
-/*>>QUANTUM_PRESETS_SECONDS*/ const SLICES: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0];
+const QUANTUM_PRESETS_SECONDS: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0];
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let queue = &scenario.policies.queue;
@@ -30,11 +30,12 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         "wspt" => &["fcfs", "sjf", "wspt"],
         _ => &["fcfs", "sjf", "srtf", "hrrn", "round_robin", "processor_sharing"],
     };
-    let specific_knob = if has_deadlines { None } else { parameter(scenario, lang).or_else(|| load(scenario, lang)) };
+    let specific_knob =
+        if has_deadlines { None } else { parameter_knob(scenario, lang).or_else(|| load_knob(scenario, lang)) };
     specific_knob.or_else(|| Some(policy_knob::<Queue>(lang, Text::QueueDiscipline, queue.key(), presets)))
 }
 
-/*>>parameter_knob*/ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let queue = &scenario.policies.queue;
     let value = |name| queue.values().0.get(queue.entry().params.iter().position(|param| param.key == name)?);
     let path = |name| format!("policies.queue.{}.{name}", queue.key());
@@ -49,8 +50,8 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let choice = |key: &str| Choice::new(label_for(key), &path("stay"), key);
             return Some(Knob::categorical(lang.translate(Text::QueueKnobStay), current, &["false", "true"], choice));
         }
-        "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", SLICES),
-        "round_robin" | "lottery" | "stride" => (Text::QueueKnobSlice, "quantum", SLICES),
+        "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", QUANTUM_PRESETS_SECONDS),
+        "round_robin" | "lottery" | "stride" => (Text::QueueKnobSlice, "quantum", QUANTUM_PRESETS_SECONDS),
         "priority" => (Text::QueueKnobAging, "aging_interval", &[0.0, 1.0, 3.0, 10.0, 30.0]),
         "cfs" => (Text::QueueKnobLatency, "sched_latency", &[0.048, 0.2, 0.5, 1.0, 2.0]),
         _ => return None,
@@ -72,7 +73,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 }
 
 /// Returns a knob for the arrival rate if the workload is a single Poisson stream served in FCFS order.
-/*>>load_knob*/ fn load(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let [Source { arrivals: Some(Arrivals::Poisson { rate }), .. }] = scenario.workload[..] else { return None };
     let choice = |rate: f64| {
         Choice::new(

@@ -16,7 +16,7 @@ pub const NODE: NodeId = NodeId(0);
 /// The maximum number of tasks that each get a row and a colour. Larger workloads get them per class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
-/*>>RECENT_TASKS_MAX*/ const RECENT: u64 = 150;
+const RECENT_TASKS_MAX: u64 = 150;
 
 pub struct Entry<'a> {
     pub task: &'a TaskView,
@@ -53,12 +53,12 @@ pub struct ListedTasks {
 }
 
 impl<'a> Model<'a> {
-    /*>>from_frame*/ pub fn of(frame: &'a Frame, lang: Lang) -> Self {
+    pub fn from_frame(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
-        let order = QueueOrder::of(view);
-        let listed = ListedTasks::of(frame);
+        let order = QueueOrder::from_view(view);
+        let listed = ListedTasks::from_frame(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // The view lists ties in the discipline's storage order, which is the service order only for positional queues such as FCFS.
         if !order.is_positional() {
@@ -66,8 +66,9 @@ impl<'a> Model<'a> {
         }
         let running = keyed_entries(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
-        let blocked: Vec<_> = blocked.map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 }).collect();
-        let first = view.tally.arrived.saturating_sub(RECENT) as u32;
+        let blocked: Vec<_> =
+            blocked.map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 }).collect();
+        let first = view.tally.arrived.saturating_sub(RECENT_TASKS_MAX) as u32;
         let older = waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
         let ids = older.chain((first..view.tally.arrived as u32).map(TaskId));
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
@@ -75,11 +76,13 @@ impl<'a> Model<'a> {
         let sources = &session.scenario().workload;
         let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
-            || added.iter().any(|source| source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
-            || sources
+            || added
                 .iter()
-                .any(|source| source.io.is_some() || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some()));
-        let recent_bars = RecentBars::of(frame, 1, if listed.is_some() { 1_500 } else { 250 });
+                .any(|source| source.tasks.iter().take(FEW_TASKS_MAX).any(|task| !task.io_bursts.is_empty()))
+            || sources.iter().any(|source| {
+                source.io.is_some() || source.tasks.iter().take(FEW_TASKS_MAX).any(|task| task.io.is_some())
+            });
+        let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
         let waiting_count = queues().map(|queue| queue.length).sum();
         let levels = match param(&view.queue_policy, "num_queues") {
             Some(Value::Integer(count)) => *count as usize,
@@ -131,8 +134,11 @@ impl<'a> Model<'a> {
             Some((source, source_spec.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?))
         })?;
         let done = task.work.saturating_sub(task.remaining);
-        let burst =
-            config.additions.io_bursts(source, index).iter().find(|burst| burst.after == done && !burst.device.is_empty())?;
+        let burst = config
+            .additions
+            .io_bursts(source, index)
+            .iter()
+            .find(|burst| burst.after == done && !burst.device.is_empty())?;
         Some((burst.device.clone(), Time(entry.key as u64) > self.frame.view.now + burst.length))
     }
 
@@ -157,12 +163,13 @@ impl<'a> Model<'a> {
 }
 
 impl ListedTasks {
-    /*>>from_frame*/ fn of(frame: &Frame) -> Option<Self> {
+    fn from_frame(frame: &Frame) -> Option<Self> {
         let session = frame.session();
         let mut tasks = listed_tasks(session.scenario(), FEW_TASKS_MAX)
             .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
-        let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
+        let (speed, processors) =
+            frame.worker(NODE).map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
         let mut busy_until = 0.0_f64;
         let mut latest_end = 0.0_f64;
         for task in &tasks {
@@ -172,7 +179,11 @@ impl ListedTasks {
             latest_end = latest_end.max(arrival + run_time);
         }
         let count = tasks.len().max(frame.view.tally.arrived as usize);
-        Some(Self { count, work: tasks.iter().map(|task| task.work).sum(), end: Time(busy_until.max(latest_end) as u64) })
+        Some(Self {
+            count,
+            work: tasks.iter().map(|task| task.work).sum(),
+            end: Time(busy_until.max(latest_end) as u64),
+        })
     }
 }
 

@@ -21,7 +21,7 @@ pub struct QueueOrder {
 }
 
 impl QueueOrder {
-    /*>>from_view*/ pub fn of(view: &View) -> Self {
+    pub fn from_view(view: &View) -> Self {
         let key = view.queue_policy.key;
         let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
         let is_set = |flag| param(&view.queue_policy, flag) == Some(&Value::Flag(true));

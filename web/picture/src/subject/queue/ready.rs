@@ -15,15 +15,15 @@ use switchyard::queue::LevelDiscipline;
 use switchyard::view::{Health, Outcome, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/*>>HEADING_HEIGHT*/ const HEADING: f64 = 20.0;
+const HEADING_HEIGHT: f64 = 20.0;
 /// The height reserved for the arrow that leads from the CPU back to the queue.
 const RETURN_PATH_SPACE: f64 = 30.0;
 /// The height of the CPU and its arrow when they are drawn below the queue.
-/*>>CPU_BELOW_HEIGHT*/ const CPU_BELOW: f64 = 76.0;
+const CPU_BELOW_HEIGHT: f64 = 76.0;
 /// The maximum number of full-size blocks over all lanes.
-/*>>FULL_BLOCKS_MAX*/ const FULL_MAX: usize = 18;
+const FULL_BLOCKS_MAX: usize = 18;
 /// The width of a block that is not drawn at full size.
-/*>>COMPACT_WIDTH*/ const COMPACT_HEIGHT: f64 = 18.0;
+const COMPACT_WIDTH: f64 = 18.0;
 
 /// A row of task blocks: one level of the queue, or the tasks that are blocked on I/O.
 struct Lane<'a> {
@@ -38,26 +38,26 @@ struct Lane<'a> {
 /// Returns the height that the queue and the CPU take up on `canvas`.
 pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     let lanes = (model.level_rows(canvas.area.height) + usize::from(model.has_io)) as f64;
-    let (preferred, share) = match (canvas.is_low(), canvas.is_narrow()) {
-        (true, _) => (HEADING + (lanes * 40.0).max(66.0), 0.57),
-        (_, true) => (HEADING + (lanes * 54.0).max(72.0) + CPU_BELOW, 0.6),
-        _ => (HEADING + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN_PATH_SPACE, 0.56),
+    let (preferred, share) = match (canvas.is_short(), canvas.is_narrow()) {
+        (true, _) => (HEADING_HEIGHT + (lanes * 40.0).max(66.0), 0.57),
+        (_, true) => (HEADING_HEIGHT + (lanes * 54.0).max(72.0) + CPU_BELOW_HEIGHT, 0.6),
+        _ => (HEADING_HEIGHT + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN_PATH_SPACE, 0.56),
     };
     preferred.min(share * canvas.area.height)
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let is_large = !canvas.is_low() && !canvas.is_narrow();
-    let is_cpu_below = !canvas.is_low() && canvas.is_narrow();
-    let body = area.split_top(HEADING, 0.0).1;
+    let is_large = !canvas.is_short() && !canvas.is_narrow();
+    let is_cpu_below = !canvas.is_short() && canvas.is_narrow();
+    let body = area.split_top(HEADING_HEIGHT, 0.0).1;
     let (queue, cpu) = if is_cpu_below {
-        body.split_top(body.height - CPU_BELOW, 18.0)
+        body.split_top(body.height - CPU_BELOW_HEIGHT, 18.0)
     } else {
         let (gap, return_space) = if is_large { (0.055 * area.width, RETURN_PATH_SPACE) } else { (18.0, 0.0) };
         Area { height: body.height - return_space, ..body }.split_left(0.7 * area.width - gap, gap)
     };
     let cpu = cpu.inset(1.0, ((cpu.height - 160.0) / 2.0).max(if is_cpu_below { 0.0 } else { 5.0 }));
-    head(svg, canvas, model, if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } });
+    draw_heading(svg, canvas, model, if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } });
     let lanes = lanes(canvas, model);
     let lane_area = |lane: usize| {
         let cell = queue.cell(lane, [1, lanes.len()], if is_large { 6.0 } else { 3.0 });
@@ -70,7 +70,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         let style = if lane.is_io { pending_style() } else { Style::fill(fill).edge(edge, 1.0) };
         svg.rect(lane_area(number).inset(0.5, 0.5), 8.0, style);
         let blocks_area = draw_title(svg, canvas, lane, lane_area(number));
-        blocks(svg, canvas, model, lane, (blocks_area, FULL_MAX / lanes.len()));
+        draw_blocks(svg, canvas, model, lane, (blocks_area, FULL_BLOCKS_MAX / lanes.len()));
     }
     let colour = if next.is_some() { Colour::Accent } else { Colour::Strong };
     if is_cpu_below {
@@ -81,9 +81,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         let y = next.map_or(cpu.middle().1, |next| lane_area(next).middle().1);
         arrow(svg, (queue.right(), y), (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)), colour);
     }
-    processor(svg, canvas, model, cpu);
+    draw_cpu(svg, canvas, model, cpu);
     if is_large {
-        return_path(svg, model, cpu, queue);
+        draw_return_path(svg, model, cpu, queue);
     }
 }
 
@@ -98,9 +98,10 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
             number => canvas.fill(Text::QueueLevel, &[&number]),
         };
         let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&duration_label(slice)]));
-        let entries = model.waiting.iter().filter(|entry| model.order.level(entry.key).min(count - 1) == level).collect();
+        let entries =
+            model.waiting.iter().filter(|entry| model.order.level(entry.key).min(count - 1) == level).collect();
         let hidden = if is_last { model.waiting_count - model.waiting.len() } else { 0 };
-        let note = match LevelDiscipline::of(level, policy.params.iter().map(|(_, value)| value)) {
+        let note = match LevelDiscipline::for_level(level, policy.params.iter().map(|(_, value)| value)) {
             LevelDiscipline::RoundRobin => slice.unwrap_or_default(),
             LevelDiscipline::Fcfs => "FCFS".to_owned(),
             LevelDiscipline::Sjf => "SJF".to_owned(),
@@ -115,7 +116,7 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
     (0..count).map(lane).chain(model.has_io.then(io)).collect()
 }
 
-/*>>draw_heading*/ fn head(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let rule = canvas.translate(model.order.rule);
     let heading = canvas.fill(Text::QueueReady, &[rule]);
     let front = canvas.translate(Text::QueueFront);
@@ -142,14 +143,21 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
 }
 
 /// Draws the tasks of a lane: up to `max_full` at full size with their keys, the following ones as narrow blocks, and the rest as a count.
-/*>>draw_blocks*/ fn blocks(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (blocks_area, max_full): (Area, usize)) {
+fn draw_blocks(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    model: &Model,
+    lane: &Lane,
+    (blocks_area, max_full): (Area, usize),
+) {
     let height = if blocks_area.height >= 36.0 { blocks_area.height - 16.0 } else { blocks_area.height };
     if lane.entries.is_empty() && lane.hidden == 0 {
-        let slot = Area::new(blocks_area.right() - 64.0, blocks_area.y, 64.0, blocks_area.height).inset(0.0, 0.12 * blocks_area.height);
+        let slot = Area::new(blocks_area.right() - 64.0, blocks_area.y, 64.0, blocks_area.height)
+            .inset(0.0, 0.12 * blocks_area.height);
         svg.rect(slot, 5.0, pending_style());
         return centred_label(svg, slot, small_style(), &[canvas.translate(Text::QueueEmpty)]);
     }
-    let widths = widths(canvas, model, lane, (blocks_area.width, max_full));
+    let widths = block_widths(canvas, model, lane, (blocks_area.width, max_full));
     let mut x = blocks_area.right();
     for (entry, width) in lane.entries.iter().zip(&widths) {
         x -= width;
@@ -167,7 +175,7 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
             Some(Some((device, false))) => [format!("{device} {}", canvas.fill(Text::QueueUntil, &[&value])), device],
         };
         keyed_group(svg, &format!("task-{}", entry.task.id.0), (x + 3.0, blocks_area.y), |svg| {
-            block(svg, model, entry.task, [width - 3.0, height]);
+            draw_block(svg, model, entry.task, [width - 3.0, height]);
             centred_label(
                 svg,
                 Area::new(-2.0, height + 1.0, width + 1.0, blocks_area.height - height),
@@ -185,10 +193,13 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
 }
 
 /// Returns the widths, including gaps, of the blocks of `lane` that fit into `max_width`.
-/*>>block_widths*/ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (max_width, max_full): (f64, usize)) -> Vec<f64> {
+fn block_widths(canvas: &Canvas, model: &Model, lane: &Lane, (max_width, max_full): (f64, usize)) -> Vec<f64> {
     let sample = if matches!(model.order.measure, Measure::Priority) { "0" } else { "000.0 s" };
-    let min_width =
-        if max_width < 400.0 { 50.0 } else { text_width(small_style(), &model.order.key_label(canvas.lang, sample)) + 8.0 };
+    let min_width = if max_width < 400.0 {
+        50.0
+    } else {
+        text_width(small_style(), &model.order.key_label(canvas.lang, sample)) + 8.0
+    };
     let done = &canvas.frame.view.metrics.all;
     let per_second = match model.listed {
         Some(listed) => 1.4 * max_width / listed.work.as_secs_f64().max(1e-6),
@@ -200,18 +211,23 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
     let sum: f64 = widths.iter().sum();
     let spare = max_width - min_width * widths.len() as f64;
     if sum > max_width && spare >= 0.0 && widths.len() == lane.entries.len() {
-        return widths.iter().map(|width| min_width + (width - min_width) * spare / (sum - max_width + spare)).collect();
+        return widths
+            .iter()
+            .map(|width| min_width + (width - min_width) * spare / (sum - max_width + spare))
+            .collect();
     }
-    let compact_width = if max_width < COMPACT_HEIGHT * lane.entries.len() as f64 + 2.0 * min_width {
-        COMPACT_HEIGHT / 2.0
+    let compact_width = if max_width < COMPACT_WIDTH * lane.entries.len() as f64 + 2.0 * min_width {
+        COMPACT_WIDTH / 2.0
     } else {
-        COMPACT_HEIGHT
+        COMPACT_WIDTH
     };
-    let total_width = |widths: &[f64]| widths.iter().sum::<f64>() + compact_width * (lane.entries.len() - widths.len()) as f64;
+    let total_width =
+        |widths: &[f64]| widths.iter().sum::<f64>() + compact_width * (lane.entries.len() - widths.len()) as f64;
     while widths.len() > 1 && total_width(&widths) > max_width {
         widths.pop();
     }
-    let mut remaining = if total_width(&widths) > max_width || lane.hidden > 0 { max_width - 62.0 } else { max_width + 0.5 };
+    let mut remaining =
+        if total_width(&widths) > max_width || lane.hidden > 0 { max_width - 62.0 } else { max_width + 0.5 };
     widths.resize(lane.entries.len(), compact_width);
     widths.retain(|width| {
         remaining -= width;
@@ -221,10 +237,10 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
 }
 
 /// Draws a task's block at the origin.
-/*>>draw_block*/ fn block(svg: &mut SvgBuilder, model: &Model, task: &TaskView, [width, height]: [f64; 2]) {
+fn draw_block(svg: &mut SvgBuilder, model: &Model, task: &TaskView, [width, height]: [f64; 2]) {
     let colour = model.colour(task.id, task.class);
     let area = Area::new(0.0, 0.0, width, height);
-    if width <= COMPACT_HEIGHT {
+    if width <= COMPACT_WIDTH {
         return svg.rect(area, 3.0, Style::fill(colour));
     }
     let done = task.work.saturating_sub(task.remaining);
@@ -245,7 +261,7 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
     });
 }
 
-/*>>draw_cpu*/ fn processor(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+fn draw_cpu(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let worker = canvas.frame.worker(NODE);
     for pin in 0..(area.width / 36.0) as usize {
         let x = area.inset(6.0, 0.0).cell(pin, [(area.width / 36.0) as usize, 1], 0.0).middle().0;
@@ -273,14 +289,14 @@ fn draw_title(svg: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) ->
         return centred_label(svg, body, small_style(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
     }
     if let [only] = &model.running[..] {
-        body.height -= slice(svg, canvas, only.task, body);
+        body.height -= draw_time_slice(svg, canvas, only.task, body);
     }
     let count = model.running.len().max(worker.map_or(1, |worker| worker.capacity[0] as usize)).min(6);
     let rows = count.min((body.height / 17.0) as usize).max(1);
     for (index, entry) in model.running.iter().take(count).enumerate() {
         let cell = body.cell(index, [count.div_ceil(rows), rows], 3.0);
         let key = format!("task-{}", entry.task.id.0);
-        keyed_group(svg, &key, (cell.x, cell.y), |svg| block(svg, model, entry.task, [cell.width, cell.height]));
+        keyed_group(svg, &key, (cell.x, cell.y), |svg| draw_block(svg, model, entry.task, [cell.width, cell.height]));
     }
 }
 
@@ -302,7 +318,7 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
 }
 
 /// Draws a meter of the used part of a task's time slice at the bottom of `area`, and returns the height used.
-/*>>draw_time_slice*/ fn slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
+fn draw_time_slice(svg: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
     let Some([quantum, remaining]) = canvas.frame.session().world().time_slice(NODE, task.id) else { return 0.0 };
     let used = quantum.saturating_sub(remaining);
     let used_height = if area.height >= 50.0 { 28.0 } else { 7.0 };
@@ -321,7 +337,7 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
 }
 
 /// Draws an arrow from the CPU back to the queue if the last task to leave the CPU was preempted and is still waiting.
-/*>>draw_return_path*/ fn return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
+fn draw_return_path(svg: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
     let last = model.recent_bars.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
     let Some(entry) =
         last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waiting_entry(bar.task))
@@ -334,7 +350,7 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
     let to = queue.x + 40.0;
     let points = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
     svg.polyline(&points, Style::line(colour, 1.5).dash("5 4"));
-    svg.head((to, y), (to, queue.bottom() + 1.0), colour);
+    svg.arrowhead((to, y), (to, queue.bottom() + 1.0), colour);
     let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
     let level = (model.order.level(entry.key) + 1).to_string();
     pill(svg, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&truncate_name(&entry.task.name), &level]));

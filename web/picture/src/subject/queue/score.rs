@@ -73,11 +73,16 @@ pub fn metric(model: &Model) -> Metric {
             (Text::SweepMean, format_mean(overall.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
-            let lags = model.tasks.iter().map(|detail| (received_micros(model, detail) - entitled_micros(model, detail)).abs());
+            let lags = model
+                .tasks
+                .iter()
+                .map(|detail| (received_micros(model, detail) - entitled_micros(model, detail)).abs());
             note = lang.translate(Text::QueueGapNote).to_owned();
             (Text::QueueGap, duration_label(Duration(lags.fold(0.0, f64::max) as u64)))
         }
-        _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, format_mean(overall.weighted_turnaround)),
+        _ if model.order.measure == Measure::PerWeight => {
+            (Text::QueueWeighted, format_mean(overall.weighted_turnaround))
+        }
         _ if model.listed.is_some() => {
             let sum: Duration = model.tasks.iter().map(|detail| wait_time(model, detail)).sum();
             let count = model.tasks.len();
@@ -86,9 +91,13 @@ pub fn metric(model: &Model) -> Metric {
             (name, duration_label(Duration(sum.0 / count.max(1) as u64)))
         }
         _ if model.order.measure == Measure::Priority => {
-            let unfinished_waits = model.tasks.iter().filter(|detail| detail.completed.is_none()).map(|detail| wait_time(model, detail));
+            let unfinished_waits =
+                model.tasks.iter().filter(|detail| detail.completed.is_none()).map(|detail| wait_time(model, detail));
             note = lang.fill(Text::QueueMeanIs, &[&format_mean(overall.wait.mean)]);
-            (Text::QueueLongestWait, seconds_label(unfinished_waits.max().unwrap_or_default().as_secs_f64().max(overall.wait.max)))
+            (
+                Text::QueueLongestWait,
+                seconds_label(unfinished_waits.max().unwrap_or_default().as_secs_f64().max(overall.wait.max)),
+            )
         }
         _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, format_mean(overall.wait.mean)),
     };
@@ -107,12 +116,12 @@ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
         Focus::Wait => Text::QueueMeanWait,
     };
     if model.listed.is_some() {
-        return (name, model.tasks.iter().map(|detail| of_task(model, focus, detail)).collect());
+        return (name, model.tasks.iter().map(|detail| task_row(model, focus, detail)).collect());
     }
-    (name, classes.iter().take(CLASSES_MAX).map(|class| of_class(model, focus, class.id)).collect())
+    (name, classes.iter().take(CLASSES_MAX).map(|class| class_row(model, focus, class.id)).collect())
 }
 
-/*>>task_row*/ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
+fn task_row<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
     let task = &detail.task;
     let (text, value, mark) = match focus {
         Focus::Estimates => {
@@ -131,12 +140,12 @@ pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
     Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, mark }
 }
 
-/*>>class_row*/ fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
+fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
     let name = model.frame.class_name(model.lang, class);
     let done = &model.frame.view.classes[class.index()].metrics;
     let last = model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
     let (text, value) = match (focus, last) {
-        (Focus::Estimates, Some(last)) => return Row { name, task: None, ..of_task(model, focus, last) },
+        (Focus::Estimates, Some(last)) => return Row { name, task: None, ..task_row(model, focus, last) },
         (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
         _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
@@ -159,7 +168,9 @@ fn entitled_micros(model: &Model, target: &TaskDetail) -> f64 {
     let session = model.frame.session();
     let now = model.recent_bars.now;
     let ignores_weights = model.frame.view.queue_policy.key == "processor_sharing";
-    let weight = |detail: &TaskDetail| session.world().task_weight(detail.task.id).filter(|_| !ignores_weights).map_or(1.0, f64::from);
+    let weight = |detail: &TaskDetail| {
+        session.world().task_weight(detail.task.id).filter(|_| !ignores_weights).map_or(1.0, f64::from)
+    };
     let lifetime = |detail: &TaskDetail| detail.task.arrival..detail.completed.unwrap_or(now);
     let mut at = target.task.arrival;
     let mut sum = 0.0;

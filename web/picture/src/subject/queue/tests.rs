@@ -8,14 +8,14 @@ use switchyard::clock::Time;
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
-/*>>frame_at*/ fn at(key: &str, seconds: f64) -> Frame {
+fn frame_at(key: &str, seconds: f64) -> Frame {
     let mut player = player(key);
     player.seek(Time::NEVER);
     player.seek(Time((seconds * 1e6) as u64));
     player.frame()
 }
 
-/*>>caption_text*/ fn said(frame: &Frame) -> String {
+fn caption_text(frame: &Frame) -> String {
     (PICTURE.caption)(frame, Lang::En).text
 }
 
@@ -36,7 +36,7 @@ fn picture_is_legible_for_every_scenario() {
 fn the_blocks_are_the_tasks_that_have_not_ended() {
     for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
         for_each_frame(&mut player(key), 7, |frame| {
-            let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
             let tally = frame.view.tally;
             let hidden: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
             assert_eq!(drawn.items_with_prefix("task-").len() as u64 + hidden, tally.waiting + tally.running, "{key}");
@@ -59,7 +59,7 @@ fn the_task_at_the_front_runs_next() {
             player.seek(Time(at.0 - 1));
             let frame = player.frame();
             let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id);
-            let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+            let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
             let front = drawn
                 .items_with_prefix("task-")
                 .into_iter()
@@ -77,8 +77,8 @@ fn the_task_at_the_front_runs_next() {
 /// Stallings, figure 9.5, feedback with q = 2^i.
 #[test]
 fn levels_and_waits_are_those_of_the_textbook() {
-    let frame = at("feedback", 11.5);
-    let drawn = Drawn::of(&frame, Lang::En, DESKTOP_SIZE);
+    let frame = frame_at("feedback", 11.5);
+    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
     let position = |id: &str| drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1;
     let [b, c, e] = ["1", "2", "4"].map(position);
     assert!(e.1 < b.1);
@@ -87,24 +87,24 @@ fn levels_and_waits_are_those_of_the_textbook() {
     let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
     assert_eq!(waits, ["1 s", "6.5 s", "4.5 s", "4 s", "2.5 s"]);
     assert_eq!(drawn.texts_of("figure")[1], "3.7 s");
-    assert_eq!(said(&frame), "C used its whole time slice and is now on level 3.");
+    assert_eq!(caption_text(&frame), "C used its whole time slice and is now on level 3.");
 }
 
 #[test]
 fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
-    assert_eq!(Drawn::of(&at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"), ["0 s"]);
-    let frame = at("interactive", 120.0);
+    assert_eq!(Drawn::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"), ["0 s"]);
+    let frame = frame_at("interactive", 120.0);
     let mean = crate::subject::lanes::seconds_label(frame.view.metrics.all.wait.mean);
-    assert!(said(&frame).ends_with(&format!("Mean wait: {mean}.")), "{}", said(&frame));
+    assert!(caption_text(&frame).ends_with(&format!("Mean wait: {mean}.")), "{}", caption_text(&frame));
 }
 
 #[test]
 fn shares_and_misses_are_those_of_the_run() {
-    let drawn = Drawn::of(&at("stride", 8.0), Lang::En, DESKTOP_SIZE);
+    let drawn = Drawn::render(&frame_at("stride", 8.0), Lang::En, DESKTOP_SIZE);
     assert!(drawn.texts_of("row-2")[0].starts_with("63 % / "));
     for_each_frame(&mut player("rate-monotonic"), 6, |frame| {
         assert_eq!(
-            Drawn::of(frame, Lang::En, DESKTOP_SIZE).items_with_prefix("missed-").len() as u64,
+            Drawn::render(frame, Lang::En, DESKTOP_SIZE).items_with_prefix("missed-").len() as u64,
             frame.view.metrics.missed
         );
     });
@@ -113,14 +113,14 @@ fn shares_and_misses_are_those_of_the_run() {
 #[test]
 fn listed_io_bursts_get_a_lane_before_they_start() {
     let tasks = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 5s, io_bursts: [{after: 3s, length: 2s}]}]}]}";
-    assert!(super::model::Model::of(&at(tasks, 1.0), Lang::En).has_io);
+    assert!(super::model::Model::from_frame(&frame_at(tasks, 1.0), Lang::En).has_io);
 }
 
 #[test]
 fn captions_describe_the_last_event_and_the_result() {
-    assert_eq!(said(&at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
-    assert_eq!(said(&at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
-    assert_eq!(said(&at("convoy-fcfs", 40.0)), "3 of 3 tasks are done after 30 s. Mean wait: 17 s.");
+    assert_eq!(caption_text(&frame_at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
+    assert_eq!(caption_text(&frame_at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
+    assert_eq!(caption_text(&frame_at("convoy-fcfs", 40.0)), "3 of 3 tasks are done after 30 s. Mean wait: 17 s.");
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn the_knob_changes_the_result() {
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
-            said(&player.frame())
+            caption_text(&player.frame())
         };
         let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
         assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");

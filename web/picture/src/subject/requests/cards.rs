@@ -1,7 +1,7 @@
 //! The cards above a pipeline: the attempts of the retry policy, a breaker's states, and levels of budgets and limits.
 
 use super::gauge::{Gauge, Reading};
-use super::model::{RETRY_GAUGE, Layer};
+use super::model::{Layer, RETRY_GAUGE};
 use crate::numbers::format_duration;
 use crate::parts::{arrow, centred_label, fit_label, label, pending_style, small_style, text_width};
 use crate::subject::Canvas;
@@ -23,15 +23,15 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, 
     label(svg, (inner.x, inner.y + 12.0), title, inner.width, if is_too_long { gauge.family } else { &gauge.title });
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match index {
-        RETRY_GAUGE => attempts(svg, canvas, layer, body),
+        RETRY_GAUGE => draw_attempts(svg, canvas, layer, body),
         _ => keyed_group(svg, &format!("gauge-{}-{index}", layer.depth), (0.0, 0.0), |svg| {
-            readings(svg, canvas, gauge, body)
+            draw_readings(svg, canvas, gauge, body)
         }),
     }
 }
 
 /// Draws `text` wrapped into as many lines as fit in `area`.
-/*>>draw_wrapped*/ fn lines(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
+fn draw_wrapped(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
     let max_lines = (area.height / 15.0) as usize;
     if max_lines == 1 {
         return label(svg, (area.x, area.y + 12.0), style, area.width, text);
@@ -47,7 +47,7 @@ fn fits(area: Area, note: &str) -> bool {
 }
 
 /// Draws a disc for each attempt that a request may make, filled up to the highest attempt sent recently.
-/*>>draw_attempts*/ fn attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
+fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let max_attempts = layer.attempts_max.to_string();
     let note = match (layer.hedge, layer.timeout) {
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
@@ -58,7 +58,7 @@ fn fits(area: Area, note: &str) -> bool {
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&max_attempts]),
     };
     let draw_note = |svg: &mut SvgBuilder, area: Area| {
-        lines(
+        draw_wrapped(
             svg,
             area,
             small_style(),
@@ -87,31 +87,37 @@ fn fits(area: Area, note: &str) -> bool {
     draw_note(svg, below);
 }
 
-/*>>draw_readings*/ fn readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
+fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
     let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
     if let Some(circuit) =
         gauge.readings.first().and_then(|reading| reading.circuit).filter(|_| count == 1 && area.height >= 42.0)
     {
         let (states, below) = area.split_top(if area.height >= 76.0 { area.height - 26.0 } else { 20.0 }, 2.0);
-        breaker(svg, canvas, circuit, states);
+        draw_breaker(svg, canvas, circuit, states);
         area = below;
     }
     for (index, reading) in gauge.readings.iter().take(count).enumerate() {
         let cell = area.cell(index, [1, count], 0.0);
         let text_height = if cell.height >= 56.0 { 32.0 } else { 15.0 };
         let (bar, below) = cell.split_top((cell.height - text_height).min(48.0), 0.0);
-        level(svg, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
-        lines(svg, Area { height: below.height.max(15.0), ..below }, TextStyle::new(12.0, Colour::Text), &reading.text);
+        draw_level(svg, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
+        draw_wrapped(
+            svg,
+            Area { height: below.height.max(15.0), ..below },
+            TextStyle::new(12.0, Colour::Text),
+            &reading.text,
+        );
     }
 }
 
 /// Draws a reading's level as individual tokens or slots, or as a bar if the maximum is large or not an integer.
-/*>>draw_level*/ pub fn level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
+pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
     let [value, max] = reading.level;
     let is_continuous = reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
     let is_discrete =
         !is_continuous && max >= 1.0 && max.fract() == 0.0 && max <= area.width / 9.0 && area.height >= 8.0;
-    let colour = if reading.circuit.is_some_and(|state| state != Circuit::HalfOpen) { Colour::Bad } else { reading.colour };
+    let colour =
+        if reading.circuit.is_some_and(|state| state != Circuit::HalfOpen) { Colour::Bad } else { reading.colour };
     let count = if is_discrete { max as usize } else { 1 };
     let step = if is_discrete { (area.width / max).min(area.height + 4.0) } else { area.width };
     for index in 0..count {
@@ -137,7 +143,7 @@ fn fits(area: Area, note: &str) -> bool {
 }
 
 /// Draws a circuit breaker's three states and their transitions, or only the current state if space is short.
-/*>>draw_breaker*/ fn breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) {
+fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) {
     let draw_state = |svg: &mut SvgBuilder, pill_state, (x_fraction, y): (f64, f64)| {
         let name = canvas.translate(circuit_text(pill_state));
         let is_current = pill_state == circuit;
@@ -153,7 +159,8 @@ fn fits(area: Area, note: &str) -> bool {
         draw_state(svg, circuit, (0.0, area.y));
         return;
     }
-    let [closed, open] = [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(pill_state, x)| draw_state(svg, pill_state, (x, area.y)));
+    let [closed, open] =
+        [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(pill_state, x)| draw_state(svg, pill_state, (x, area.y)));
     let half_open = draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
     let y = closed.middle().1;
     let low = closed.bottom() + 2.0;

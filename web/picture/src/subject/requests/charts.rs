@@ -46,17 +46,17 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let Some(layer) = model.layers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
     if layer.hedge.is_some() && !has_second_chart(canvas) {
-        return answers(svg, canvas, &layer.classes, layer.hedge, chart_area);
+        return draw_latencies(svg, canvas, &layer.classes, layer.hedge, chart_area);
     }
-    goodput(svg, canvas, chart_area);
+    draw_goodput(svg, canvas, chart_area);
     if !has_second_chart(canvas) {
         return;
     }
     let chart_area = if area.height < 140.0 { second } else { card(svg, second) };
     if has_alarms(canvas) {
-        alarm_rows(svg, canvas, chart_area)
+        draw_alarm_rows(svg, canvas, chart_area)
     } else if layer.timeout.is_none() && model.layers.len() == 1 {
-        answers(svg, canvas, &layer.classes, layer.hedge, chart_area)
+        draw_latencies(svg, canvas, &layer.classes, layer.hedge, chart_area)
     } else {
         let scale = waiting::chart(svg, canvas, Text::RequestsQueueChart, chart_area);
         draw_now_line(svg, canvas, scale);
@@ -74,15 +74,17 @@ fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) ->
     points
 }
 
-/*>>draw_goodput*/ fn goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let Some(trend) = canvas.frame.view.metrics.clients().map(|metrics| &metrics.trend) else { return };
     let span = (Time::ZERO, canvas.axis_end());
     let min_step_micros = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
-    let rate =
-        |trend: &Trend, line: usize| steps(&trend.lines[line], trend.width, min_step_micros, 1.0 / trend.width.as_secs_f64());
+    let rate = |trend: &Trend, line: usize| {
+        steps(&trend.lines[line], trend.width, min_step_micros, 1.0 / trend.width.as_secs_f64())
+    };
     let [requested, sent, answered] = [REQUESTED_LINE, SENT_LINE, ANSWERED_LINE].map(|line| rate(trend, line));
-    let baseline =
-        canvas.baseline_series(span.1, |frame| frame.view.metrics.clients().map(|metrics| rate(&metrics.trend, ANSWERED_LINE)).unwrap_or_default());
+    let baseline = canvas.baseline_series(span.1, |frame| {
+        frame.view.metrics.clients().map(|metrics| rate(&metrics.trend, ANSWERED_LINE)).unwrap_or_default()
+    });
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     let lines = [
@@ -93,7 +95,7 @@ fn steps(values: &[f32], bucket: Duration, min_step_micros: u64, factor: f64) ->
     let lines: Vec<_> = baseline.into_iter().chain(lines).collect();
     let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
     let scale = LineChart::new(title, &lines, span, axis_max(&lines), |value| format_trimmed(value, 1)).draw(svg, area);
-    faults(svg, canvas, scale);
+    draw_faults(svg, canvas, scale);
     draw_now_line(svg, canvas, scale);
 }
 
@@ -109,7 +111,7 @@ fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     svg.line([x, scale.area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
 }
 
-/*>>draw_faults*/ fn faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
+fn draw_faults(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let frame = canvas.frame;
     let style = TextStyle::new(12.0, Colour::Bad).bold();
     let mut next_label_x = f64::MIN;
@@ -124,14 +126,14 @@ fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
         let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
         let text = format!("{name} {}", canvas.translate(fault.kind));
         if from >= next_label_x && from + text_width(style, &text) <= scale.area.right() {
-            svg.haloed((from + 2.0, scale.area.y + 9.0), style, Colour::Panel, text.trim());
+            svg.haloed_text((from + 2.0, scale.area.y + 9.0), style, Colour::Panel, text.trim());
             next_label_x = from + text_width(style, &text) + 8.0;
         }
     }
 }
 
 /// Draws a scatter plot of latencies: a dot for each request answered at the first attempt, and a larger diamond for each that took more.
-/*>>draw_latencies*/ fn answers(svg: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
+fn draw_latencies(svg: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
     let trace = canvas.frame.trace();
     let events = recent_events::events_since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| {
         match (&event.kind, event.site) {
@@ -162,7 +164,12 @@ fn draw_now_line(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
         let y = scale.y(delay.as_secs_f64());
         svg.line([scale.area.x, y, scale.area.right(), y], Style::line(Colour::Text, 1.0).dash("4 3"));
         let text = canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]);
-        svg.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small_style().end(), Colour::Panel, &text);
+        svg.haloed_text(
+            (scale.area.right(), y.max(scale.area.y + 16.0) - 4.0),
+            small_style().end(),
+            Colour::Panel,
+            &text,
+        );
     }
     draw_now_line(svg, canvas, scale);
 }
@@ -176,7 +183,7 @@ pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
 }
 
 /// Draws an alarm's name, with its state at the right end.
-/*>>draw_alarm*/ fn alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
+fn draw_alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
     let alarm = &alarms(canvas)[index];
     let (state, colour) = alarm_state(alarm);
     let style = TextStyle::new(12.0, Colour::OnClass).bold();
@@ -188,22 +195,22 @@ pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
     });
 }
 
-/*>>draw_alarms_in_line*/ pub fn alarms_in_line(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+pub fn draw_alarms_in_line(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let count = alarms(canvas).len().min((area.width / 140.0) as usize);
     for index in 0..count {
         let cell = area.cell(index, [count, 1], GAP);
-        alarm(svg, canvas, index, Area { width: cell.width.min(200.0), height: 21.0, ..cell });
+        draw_alarm(svg, canvas, index, Area { width: cell.width.min(200.0), height: 21.0, ..cell });
     }
 }
 
-/*>>draw_alarm_rows*/ fn alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     label(svg, (area.x, area.y + 12.0), heading_style(), area.width, canvas.translate(Text::Alarms));
     let session = canvas.frame.session();
     let rows = area.split_top(22.0, 0.0).1;
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
     for (index, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
         let row = rows.cell(index, [1, count.max(2)], 0.0);
-        alarm(svg, canvas, index, Area { height: 21.0, ..row });
+        draw_alarm(svg, canvas, index, Area { height: 21.0, ..row });
         let threshold = rule.above.or(rule.below).unwrap_or(0.0);
         let value = view.value.unwrap_or(0.0);
         let bar = Area::new(row.x, row.y + 26.0, row.width, 8.0);

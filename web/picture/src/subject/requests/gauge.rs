@@ -90,22 +90,26 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
         gauge(
             Text::RequestsGuard,
             guards.iter().map(|policy| policy_name::<Guard>(lang, policy.entry())).collect(),
-            collect_readings(guards.len(), &|index, source| guard(lang, &guards[index], source, index)),
+            collect_readings(guards.len(), &|index, source| guard_reading(lang, &guards[index], source, index)),
         ),
         gauge(
             Text::AdmitFamily,
             rules.iter().map(|policy| policy_name::<Admit>(lang, policy.entry())).collect(),
-            collect_readings(rules.len(), &|index, source| admission(frame, lang, &rules[index], source, index)),
+            collect_readings(rules.len(), &|index, source| {
+                admission_reading(frame, lang, &rules[index], source, index)
+            }),
         ),
     ]
 }
 
-/*>>guard_reading*/ fn guard(lang: Lang, policy: &Policy<Guard>, source: Clients, index: usize) -> Option<Reading> {
+fn guard_reading(lang: Lang, policy: &Policy<Guard>, source: Clients, index: usize) -> Option<Reading> {
     let (circuit, level) = source.guard(index)?;
     let text = match (circuit, policy.key()) {
         (Some(Circuit::Open), _) => Text::RequestsOpenFor,
         (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
-        (Some(Circuit::Closed), "consecutive_breaker") if policy.keyed_values().real("ratio") == 0.0 => Text::RequestsInARow,
+        (Some(Circuit::Closed), "consecutive_breaker") if policy.keyed_values().real("ratio") == 0.0 => {
+            Text::RequestsInARow
+        }
         (Some(Circuit::Closed), _) => Text::RequestsCallsFailed,
         (None, "grpc_budget") => Text::RequestsTokens,
         (None, "finagle_budget" | "envoy_budget") => Text::RequestsRetriesLeft,
@@ -121,16 +125,28 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     Some(Reading { circuit, mark: (policy.key() == "grpc_budget").then_some(level[1] / 2.0), ..reading })
 }
 
-/*>>admission_reading*/ fn admission(frame: &Frame, lang: Lang, policy: &Policy<Admit>, source: Clients, index: usize) -> Option<Reading> {
+fn admission_reading(
+    frame: &Frame,
+    lang: Lang,
+    policy: &Policy<Admit>,
+    source: Clients,
+    index: usize,
+) -> Option<Reading> {
     let reading = |text| Some(Reading::new(lang, text, source.admission(index)?));
     match policy.key() {
         "token_bucket" | "gcra" => reading(Text::RequestsTokens),
         "leaky_bucket" => reading(Text::RequestsHeldBack),
         "red" => Some(Reading { mark: Some(policy.keyed_values().real("min")), ..reading(Text::RequestsAverage)? }),
         "codel" => {
-            let servers =
-                frame.view.workers.iter().filter(|worker| source.nodes().is_empty() || source.nodes().contains(&worker.id));
-            let heads = servers.map(|worker| &worker.queue).chain([&frame.view.central]).filter_map(|queue| queue.tasks.first());
+            let servers = frame
+                .view
+                .workers
+                .iter()
+                .filter(|worker| source.nodes().is_empty() || source.nodes().contains(&worker.id));
+            let heads = servers
+                .map(|worker| &worker.queue)
+                .chain([&frame.view.central])
+                .filter_map(|queue| queue.tasks.first());
             let wait = heads.map(|task| frame.view.now.since(task.since)).max().unwrap_or_default().as_secs_f64();
             let target = policy.keyed_values().duration("target").as_secs_f64();
             let reading = Reading::new(lang, Text::RequestsOldest, [wait, target]);

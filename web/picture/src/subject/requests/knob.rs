@@ -41,15 +41,16 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let first_path = |family: &str, count: usize| format!("{family}{}", if count > 1 { ".0" } else { "" });
     let guards = &policies.guard.0;
     let rules = &policies.admit.0;
-    let risks_retry_storm = client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
-    (retry.and_then(|policy| jitter(lang, policy)))
+    let risks_retry_storm =
+        client.timeout.is_some() && !is_chain && retry.is_some_and(|policy| policy.key() == "fixed");
+    (retry.and_then(|policy| jitter_knob(lang, policy)))
         .or_else(|| key_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
         .or_else(|| key_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
-        .or_else(|| operator(scenario, lang))
-        .or_else(|| risks_retry_storm.then(|| protection(scenario, lang)))
+        .or_else(|| reaction_time_knob(scenario, lang))
+        .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
         .or_else(|| key_param_knob(lang, "retry", retry?))
-        .or_else(|| (is_chain && policies.client.is_some()).then(|| propagation(scenario, lang)))
-        .or_else(|| Some(attempts(lang)))
+        .or_else(|| (is_chain && policies.client.is_some()).then(|| deadline_propagation_knob(scenario, lang)))
+        .or_else(|| Some(attempts_knob(lang)))
 }
 
 fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
@@ -58,10 +59,21 @@ fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Opti
 }
 
 /// Returns a knob for the parameter `key` of the policy at `path`, which is relative to `policies`.
-pub fn parameter_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, presets: &[f64]) -> Option<Knob> {
+pub fn parameter_knob<F: Family>(
+    lang: Lang,
+    path: &str,
+    policy: &Policy<F>,
+    key: &str,
+    presets: &[f64],
+) -> Option<Knob> {
     let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
-    numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, presets)
+    numeric(
+        &lang.fill(Text::RequestsBecause, &names),
+        &format!("policies.{path}.{}.{key}", policy.key()),
+        value,
+        presets,
+    )
 }
 
 fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Knob> {
@@ -80,7 +92,7 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     }))
 }
 
-/*>>jitter_knob*/ fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
+fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     JITTERS[1..].contains(&policy.key()).then(|| {
         let attempts = policy.keyed_values().integer("attempts");
         let base = policy.keyed_values().duration("base");
@@ -97,13 +109,19 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
 }
 
 /// Returns a knob for the delay between an alarm and the first step taken in response.
-/*>>reaction_time_knob*/ fn operator(scenario: &Scenario, lang: Lang) -> Option<Knob> {
-    let (index, step) = scenario.alarms.iter().enumerate().find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
+fn reaction_time_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let (index, step) =
+        scenario.alarms.iter().enumerate().find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;
     let current = Value::Duration(Duration(step.at.0));
-    numeric(lang.translate(Text::RequestsReaction), &format!("alarms.{index}.then.0.at"), &current, &[0.0, 5.0, 15.0, 30.0])
+    numeric(
+        lang.translate(Text::RequestsReaction),
+        &format!("alarms.{index}.then.0.at"),
+        &current,
+        &[0.0, 5.0, 15.0, 30.0],
+    )
 }
 
-/*>>protection_knob*/ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
+fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let mut choices = [
         (Text::NoPolicy, "policies.queue", "fcfs"),
         (Text::RequestsBudget, "policies.guard", "{finagle_budget: {reserve: 1}}"),
@@ -114,7 +132,9 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
-        choices[1..4].iter_mut().for_each(|choice| choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
+        choices[1..4]
+            .iter_mut()
+            .for_each(|choice| choice.overrides.push(("policies.queue".to_owned(), "fcfs".to_owned())));
     }
     choices[chosen].overrides.clear();
     Knob {
@@ -125,7 +145,7 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     }
 }
 
-/*>>deadline_propagation_knob*/ fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
+fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let client = scenario.policies.client.unwrap_or_default();
     let label = lang
         .fill(Text::RequestsDeadline, &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()]);
@@ -135,7 +155,7 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     })
 }
 
-/*>>attempts_knob*/ fn attempts(lang: Lang) -> Knob {
+fn attempts_knob(lang: Lang) -> Knob {
     Knob::numeric(lang.translate(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
         Choice::new(
             format_trimmed(count, 0),

@@ -13,7 +13,7 @@ use switchyard::world::{Clients, World};
 use switchyard_diagram::svg::Colour;
 
 /// The interval, in microseconds, at which rates are updated. Updating them continuously would make them unreadable.
-/*>>UPDATE_INTERVAL*/ const STEP: u64 = SECOND / 4;
+const UPDATE_INTERVAL: u64 = SECOND / 4;
 /// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
 /// The maximum number of streams in a layer. Further classes are merged into the last stream.
@@ -103,7 +103,7 @@ pub fn format_per_second(value: f64) -> String {
 }
 
 impl Model {
-    /*>>from_frame*/ pub fn of(frame: &Frame, lang: Lang) -> Self {
+    pub fn from_frame(frame: &Frame, lang: Lang) -> Self {
         let world = recent_events::world(frame);
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
@@ -150,10 +150,10 @@ fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
     let length = if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 } * SECOND;
-    let to = Time(now.0 - now.0 % STEP);
+    let to = Time(now.0 - now.0 % UPDATE_INTERVAL);
     if to == Time::ZERO && horizon == to {
-        (to, Time(STEP))
-    } else if horizon.0 + STEP <= to.0 || horizon == Time::ZERO {
+        (to, Time(UPDATE_INTERVAL))
+    } else if horizon.0 + UPDATE_INTERVAL <= to.0 || horizon == Time::ZERO {
         (Time(to.0.saturating_sub(length)).max(horizon), to)
     } else {
         (horizon, now + Duration(1))
@@ -167,10 +167,17 @@ impl Layer {
             classes.extend(Some(source.class()).filter(|class| !classes.contains(class)));
         }
         let names: Vec<_> = classes.iter().map(|class| frame.class_name(lang, *class)).collect();
-        let serves = |node: &NodeId| sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node));
+        let serves =
+            |node: &NodeId| sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node));
         let attempts_max = sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
         let hedge = sources[0].schedule().hedge;
-        let stream = |name: &str, colour| Stream { name: name.to_owned(), colour, sent: 0.0, refused_by_guards: 0.0, refused_by_admission: 0.0 };
+        let stream = |name: &str, colour| Stream {
+            name: name.to_owned(),
+            colour,
+            sent: 0.0,
+            refused_by_guards: 0.0,
+            refused_by_admission: 0.0,
+        };
         let mut streams: Vec<_> = match classes.len() {
             1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Class0)],
             1 => vec![
@@ -261,14 +268,15 @@ impl Counter<'_> {
                 model.layer(class)?.served += self.rate_per_event;
             }
             (EventKind::Resilience(incident), Site::Client(class)) => {
-                self.at_client(model.layer(class)?, class, incident)
+                self.count_client_incident(model.layer(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
                 let Incident::TaskDropped { task, reason, admit, .. } = **incident else { return None };
                 let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let layer = model.layer(class)?;
                 let is_refused = admit.is_some() && site == Site::Gateway;
-                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0[reason as usize] += self.rate_per_event;
+                layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0[reason as usize] +=
+                    self.rate_per_event;
                 let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
                 layer.streams[stream].refused_by_admission += if is_refused { self.rate_per_event } else { 0.0 };
             }
@@ -283,7 +291,7 @@ impl Counter<'_> {
         self.world.class_of(task).or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
     }
 
-    /*>>count_client_incident*/ fn at_client(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
+    fn count_client_incident(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
         match *incident {
             Incident::RequestStarted { .. } => layer.requested += self.rate_per_event,
             Incident::RequestAnswered { .. } => layer.answered += self.rate_per_event,

@@ -1,6 +1,6 @@
 //! Draws the request pipeline of one layer from left to right. Policy cards are above the flows, and refusals and retries are below them. Guards and admission control appear as "gates", vertical bars across the flows.
 
-use super::model::{RETRY_GAUGE, GUARD_GAUGE, ADMISSION_GAUGE, FailureRates, Layer, Model, format_per_second};
+use super::model::{ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second};
 use super::{cards, station};
 use crate::numbers::format_duration;
 use crate::parts::{headline_metric, label, small_style, text_width};
@@ -23,38 +23,38 @@ struct Pipe<'a> {
     model: &'a Model,
     layer: &'a Layer,
     /// The area above the flows.
-    /*>>header*/ head: Area,
+    header: Area,
     /// The area below the flows.
-    /*>>footer*/ foot: Area,
+    footer: Area,
     /// The leftmost area of the middle row. The remaining fields follow it from left to right.
     clients: Area,
     flows: Area,
     queue: Area,
     servers: Area,
-    /*>>output*/ out: Area,
+    output: Area,
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
     let pipe = Pipe::new(canvas, model, layer, area);
-    let gates = if pipe.has_cards() { pipe.cards(svg) } else { pipe.line(svg) };
-    if pipe.foot.height >= 40.0 {
-        pipe.retries(svg);
-        pipe.refusals(svg, gates);
+    let gates = if pipe.has_cards() { pipe.draw_cards(svg) } else { pipe.draw_summary_line(svg) };
+    if pipe.footer.height >= 40.0 {
+        pipe.draw_retries(svg);
+        pipe.draw_refusals(svg, gates);
     } else {
-        pipe.footnote(svg);
+        pipe.draw_footnote(svg);
     }
-    pipe.flows(svg, gates);
-    pipe.outcome(svg);
-    pipe.goodput(svg);
+    pipe.draw_flows(svg, gates);
+    pipe.draw_output(svg);
+    pipe.draw_goodput(svg);
     if !canvas.is_narrow() {
         let caller = model.layers.get(layer.depth.wrapping_sub(1));
-        station::clients(svg, canvas, (layer, caller), pipe.clients);
+        station::draw_clients(svg, canvas, (layer, caller), pipe.clients);
     }
-    station::queue(svg, layer, pipe.queue);
+    station::draw_queue(svg, layer, pipe.queue);
     let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
-    let label_area = Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.head };
-    station::queue_words(svg, canvas, layer, label_area);
-    station::servers(svg, canvas, layer, pipe.servers);
+    let label_area = Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.header };
+    station::draw_queue_labels(svg, canvas, layer, label_area);
+    station::draw_servers(svg, canvas, layer, pipe.servers);
 }
 
 impl<'a> Pipe<'a> {
@@ -71,17 +71,18 @@ impl<'a> Pipe<'a> {
         let (head, rest) = area.split_top((area.height - foot - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - foot, 0.0);
         let box_width = (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
-        let [clients_width, output_width] = if canvas.is_narrow() { [0.0, 18.0] } else { [box_width, (area.width * 0.13).max(124.0)] };
+        let [clients_width, output_width] =
+            if canvas.is_narrow() { [0.0, 18.0] } else { [box_width, (area.width * 0.13).max(124.0)] };
         let (clients, rest) = body.split_left(clients_width, 0.0);
         let between = rest.width - box_width - output_width;
         let (flows, rest) = rest.split_left(between * if canvas.is_narrow() { 0.66 } else { 0.64 }, 0.0);
         let (queue, rest) = rest.split_left(between - flows.width - 6.0, 6.0);
         let (servers, out) = rest.split_left(box_width, 0.0);
-        Self { canvas, model, layer, head, foot, clients, flows, queue, servers, out }
+        Self { canvas, model, layer, header: head, footer: foot, clients, flows, queue, servers, output: out }
     }
 
     fn has_cards(&self) -> bool {
-        self.head.height >= CARD_HEIGHT_MIN && self.model.layers.len() == 1
+        self.header.height >= CARD_HEIGHT_MIN && self.model.layers.len() == 1
     }
 
     /// Returns the thickness of a flow with this `rate`. All flows in the picture share one scale.
@@ -96,13 +97,22 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws as many cards of active policies as fit. Returns the x coordinates of the guard and admission gates.
-    /*>>draw_cards*/ fn cards(&self, svg: &mut SvgBuilder) -> [f64; 2] {
+    fn draw_cards(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let gauges = &self.layer.gauges;
         let mut gates = self.gate_positions();
-        let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD_WIDTH_MIN { self.flows.x } else { self.head.x };
-        let mut area = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
+        let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD_WIDTH_MIN {
+            self.flows.x
+        } else {
+            self.header.x
+        };
+        let mut area =
+            Area { x, width: self.flows.right() - x, ..self.header }.split_top(self.header.height - 6.0, 0.0).0;
         let max_cards = ((area.width / CARD_WIDTH_MIN) as usize).max(1);
-        let chosen: Vec<_> = [GUARD_GAUGE, ADMISSION_GAUGE, RETRY_GAUGE].into_iter().filter(|index| gauges[*index].is_on).take(max_cards).collect();
+        let chosen: Vec<_> = [GUARD_GAUGE, ADMISSION_GAUGE, RETRY_GAUGE]
+            .into_iter()
+            .filter(|index| gauges[*index].is_on)
+            .take(max_cards)
+            .collect();
         let weight = |index: usize| [1.5, 1.8, 1.8][index];
         let unit = (area.width / chosen.iter().copied().map(weight).sum::<f64>()).min(CARD_WIDTH_MIN);
         for index in (0..3).filter(|index| chosen.contains(index)) {
@@ -117,20 +127,20 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws a line that replaces the cards: the layer's name, and its first reading or else its attempt limit. Returns the x coordinates of the gates.
-    /*>>draw_summary_line*/ fn line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
+    fn draw_summary_line(&self, svg: &mut SvgBuilder) -> [f64; 2] {
         let layer = self.layer;
         let canvas = self.canvas;
-        let y = self.head.bottom() - 4.0;
-        let size = if self.head.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
+        let y = self.header.bottom() - 4.0;
+        let size = if self.header.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
         let (bold, name) =
-            (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
+            (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).truncate(&layer.name, self.flows.width / 2.0));
         svg.text(self.flows.x, y, bold, &name);
         let mut area = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(text_width(bold, &name), 4.0).1;
         let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
         if let Some(reading) = reading.filter(|_| area.width > 360.0) {
             let bar;
             (area, bar) = area.split_left(area.width - 130.0, 0.0);
-            cards::level(svg, reading, bar.inset(6.0, 0.0));
+            cards::draw_level(svg, reading, bar.inset(6.0, 0.0));
         }
         let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
             Some((Some(circuit), _)) => canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))]),
@@ -143,18 +153,25 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws each stream, narrowing it at the gates that refuse part of it.
-    /*>>draw_flows*/ fn flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
+    fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let streams = &self.layer.streams;
         let edges = [self.flows.x, gates[0], gates[1].max(gates[0]), self.flows.right()];
         for (index, stream) in streams.iter().enumerate() {
             let y = self.flows.cell(index, [1, streams.len()], 0.0).middle().1;
-            let rates = [stream.sent + stream.refused_by_guards, stream.sent, stream.sent - stream.refused_by_admission];
+            let rates =
+                [stream.sent + stream.refused_by_guards, stream.sent, stream.sent - stream.refused_by_admission];
             for (ends, rate) in edges.windows(2).zip(rates) {
-                self.band(svg, [ends[0], ends[1]], y, rate, stream.colour);
+                self.draw_band(svg, [ends[0], ends[1]], y, rate, stream.colour);
             }
             let first = if self.layer.gauges[GUARD_GAUGE].is_on { gates[0] } else { gates[1] };
             keyed_group(svg, &format!("stream-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
-                tag(svg, (self.flows.x + 4.0, y), first - self.flows.x - 10.0, stream.colour, (&stream.name, rates[0]));
+                draw_flow_label(
+                    svg,
+                    (self.flows.x + 4.0, y),
+                    first - self.flows.x - 10.0,
+                    stream.colour,
+                    (&stream.name, rates[0]),
+                );
             });
         }
         for (x, _) in gates.into_iter().zip(&self.layer.gauges[GUARD_GAUGE..]).filter(|(_, gauge)| gauge.is_on) {
@@ -164,7 +181,7 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws a segment of a flow with chevrons that move with simulated time, or a dashed line if `rate` is zero.
-    /*>>draw_band*/ fn band(&self, svg: &mut SvgBuilder, [from, to]: [f64; 2], y: f64, rate: f64, colour: Colour) {
+    fn draw_band(&self, svg: &mut SvgBuilder, [from, to]: [f64; 2], y: f64, rate: f64, colour: Colour) {
         let thickness = self.thickness(rate);
         if thickness == 0.0 {
             return svg.line([from, y, to, y], Style::line(colour, 1.0).dash("4 4"));
@@ -181,26 +198,23 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws a downward arrow each for the attempts refused by guards, refused by admission control and dropped at the server.
-    /*>>draw_refusals*/ fn refusals(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
-        let mut label_min_x = self.foot.x;
-        let y = self.foot.y;
-        let depth = if self.foot.height >= 70.0 { 30.0 } else { 22.0 };
+    fn draw_refusals(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
+        let mut label_min_x = self.footer.x;
+        let y = self.footer.y;
+        let depth = if self.footer.height >= 70.0 { 30.0 } else { 22.0 };
         for (index, x) in [gates[0], gates[1], self.queue.right() - 20.0].into_iter().enumerate() {
-            let Some(text) = self.loss(&self.layer.lost[index]) else { continue };
+            let Some(text) = self.loss_label(&self.layer.lost[index]) else { continue };
             let half = (self.thickness(self.layer.lost[index].sum()) / 2.0).clamp(1.5, 14.0);
             let side = [(half, 0.0), (half, depth - 11.0), (half + 5.0, depth - 11.0), (0.0, depth)];
             let outline = side.into_iter().chain(side.into_iter().rev().map(|(dx, dy)| (-dx, dy)));
-            svg.polyline(
-                &outline.map(|(dx, dy)| (x + dx, y + dy)).collect::<Vec<_>>(),
-                Style::fill(Colour::Bad),
-            );
+            svg.polyline(&outline.map(|(dx, dy)| (x + dx, y + dy)).collect::<Vec<_>>(), Style::fill(Colour::Bad));
             let end = x - half - 9.0;
             keyed_group(svg, &format!("lost-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
                 let short_label =
                     self.canvas.fill(Text::RequestsRefused, &[&format_per_second(self.layer.lost[index].sum())]);
                 let text = if Font::bold(12.0).width(&text) <= end - label_min_x { &text } else { &short_label };
-                let text = Font::bold(12.0).cut(text, end - label_min_x);
-                svg.haloed(
+                let text = Font::bold(12.0).truncate(text, end - label_min_x);
+                svg.haloed_text(
                     (end, y + depth - 7.0),
                     TextStyle::new(12.0, Colour::Bad).bold().end(),
                     Colour::Stage,
@@ -212,40 +226,47 @@ impl<'a> Pipe<'a> {
     }
 
     /// Formats the total failure rate with its most frequent reason.
-    /*>>loss_label*/ fn loss(&self, reasons: &FailureRates) -> Option<String> {
+    fn loss_label(&self, reasons: &FailureRates) -> Option<String> {
         let reason = self.canvas.translate(failure_texts(reasons.most_frequent()?)[0]);
         Some(format!("{} {reason}", format_per_second(reasons.sum())))
     }
 
     /// Draws the retry path back to the clients, with a dot for each request that is backing off. If retries are disabled, draws only the failure rate.
-    /*>>draw_retries*/ fn retries(&self, svg: &mut SvgBuilder) {
+    fn draw_retries(&self, svg: &mut SvgBuilder) {
         let layer = self.layer;
         let canvas = self.canvas;
-        let height = if self.foot.height >= 70.0 { 42.0 } else { 24.0 };
-        let [left, right] = [self.clients.middle().0.max(self.foot.x + 10.0), self.queue.x + 22.0];
-        let y = self.foot.bottom() - height / 2.0;
-        let failure_label = self.loss(&layer.failed);
+        let height = if self.footer.height >= 70.0 { 42.0 } else { 24.0 };
+        let [left, right] = [self.clients.middle().0.max(self.footer.x + 10.0), self.queue.x + 22.0];
+        let y = self.footer.bottom() - height / 2.0;
+        let failure_label = self.loss_label(&layer.failed);
         let failure_label = failure_label.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         if layer.attempts_max == 1 {
             let is_already_shown = layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
-            return label(svg, (self.foot.x, y + 8.0), failure_style, right - self.foot.x, if is_already_shown { "" } else { &failure_label });
+            return label(
+                svg,
+                (self.footer.x, y + 8.0),
+                failure_style,
+                right - self.footer.x,
+                if is_already_shown { "" } else { &failure_label },
+            );
         }
         let thickness = self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { height });
-        let [left_x, right_x, top, low] = [left, right, self.foot.y, y - 14.0].map(number);
-        let path = format!("M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}", number(left + 14.0));
+        let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(number);
+        let path =
+            format!("M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}", number(left + 14.0));
         let style = if thickness > 0.0 {
             Style::line(Colour::Class1, thickness).opacity(0.3)
         } else {
             Style::line(Colour::Class1, 1.0).dash("4 4")
         };
         svg.path(&path, style);
-        svg.head((left, y), (left, self.foot.y + 1.0), Colour::Class1);
-        self.retry_words(svg, Area::new(left, y - height / 2.0, right - left, height), thickness, &failure_label);
+        svg.arrowhead((left, y), (left, self.footer.y + 1.0), Colour::Class1);
+        self.draw_retry_labels(svg, Area::new(left, y - height / 2.0, right - left, height), thickness, &failure_label);
     }
 
     /// Draws the labels and backoff dots on a retry path of the given `thickness`.
-    /*>>draw_retry_labels*/ fn retry_words(&self, svg: &mut SvgBuilder, area: Area, thickness: f64, failure_label: &str) {
+    fn draw_retry_labels(&self, svg: &mut SvgBuilder, area: Area, thickness: f64, failure_label: &str) {
         let (middle, y) = area.middle();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         let style = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text).bold().middle();
@@ -257,7 +278,13 @@ impl<'a> Pipe<'a> {
         let background = Area::around((middle, baseline - 4.0), text_width(style, text).min(max_width) + 10.0, 16.0);
         svg.rect(background, 4.0, Style::fill(Colour::Stage).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }));
         label(svg, (middle, baseline), style, max_width, text);
-        label(svg, (middle, y + 15.0), failure_style.middle(), max_width, if has_two_lines { failure_label } else { "" });
+        label(
+            svg,
+            (middle, y + 15.0),
+            failure_style.middle(),
+            max_width,
+            if has_two_lines { failure_label } else { "" },
+        );
         let columns = ((background.x - area.x - 24.0) / 9.0) as usize;
         for index in 0..self.layer.backing_off.min(3 * columns).min(90) {
             let dy = [0.0, -8.0, 8.0][index % 3];
@@ -285,46 +312,46 @@ impl<'a> Pipe<'a> {
     }
 
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the flows.
-    /*>>draw_footnote*/ fn footnote(&self, svg: &mut SvgBuilder) {
+    fn draw_footnote(&self, svg: &mut SvgBuilder) {
         let losses = self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
         let worst = losses.reduce(|largest, other| if other.sum() > largest.sum() + 1e-9 { other } else { largest });
-        let text = worst.and_then(|reasons| self.loss(reasons)).unwrap_or_default();
+        let text = worst.and_then(|reasons| self.loss_label(reasons)).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
-        label(svg, (self.flows.x, self.foot.y + 12.0), failure_style, self.flows.width, &text);
+        label(svg, (self.flows.x, self.footer.y + 12.0), failure_style, self.flows.width, &text);
     }
 
     /// Draws the flows that leave the servers: timely responses and wasted work.
-    /*>>draw_output*/ fn outcome(&self, svg: &mut SvgBuilder) {
+    fn draw_output(&self, svg: &mut SvgBuilder) {
         let layer = self.layer;
         let canvas = self.canvas;
-        let out = self.out;
+        let out = self.output;
         let outputs =
             [(Text::RequestsInTime, layer.answered, Colour::Good), (Text::RequestsWasted, layer.wasted, Colour::Soft)];
         for (index, (name, rate, colour)) in outputs.into_iter().enumerate() {
             let y = out.cell(index, [1, 2], 0.0).middle().1;
             let half = self.thickness(rate) / 2.0;
             let end = out.right() - 11.0;
-            self.band(svg, [out.x, end], y, rate, colour);
+            self.draw_band(svg, [out.x, end], y, rate, colour);
             if index == 1 && half > 0.0 {
                 svg.hatch([out.x, y - half, end - out.x, 2.0 * half], 9.0, Style::line(Colour::Stage, 1.0));
             }
             svg.polyline(&[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))], Style::fill(colour));
             if !canvas.is_narrow() {
-                tag(svg, (out.x + 3.0, y), out.width - 12.0, colour, (canvas.translate(name), rate));
+                draw_flow_label(svg, (out.x + 3.0, y), out.width - 12.0, colour, (canvas.translate(name), rate));
             } else if index == 1 && rate > 0.0 {
                 let text = format!("{} {}", canvas.translate(name), format_per_second(rate));
                 let max_width = out.right() - self.queue.x - 34.0;
-                label(svg, (out.right(), self.foot.bottom() - 3.0), small_style().bold().end(), max_width, &text);
+                label(svg, (out.right(), self.footer.bottom() - 3.0), small_style().bold().end(), max_width, &text);
             }
         }
     }
 
     /// Draws the goodput above the output flows of the outermost layer.
-    /*>>draw_goodput*/ fn goodput(&self, svg: &mut SvgBuilder) {
+    fn draw_goodput(&self, svg: &mut SvgBuilder) {
         let layer = self.layer;
         let canvas = self.canvas;
-        let out = self.out;
-        let area = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
+        let out = self.output;
+        let area = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.header };
         let name = canvas.translate(Text::RequestsGoodput);
         let value = format_per_second(layer.answered);
         if layer.depth == 0 && !canvas.is_narrow() {
@@ -353,10 +380,16 @@ impl<'a> Pipe<'a> {
 }
 
 /// Draws a flow's name and rate on a background of its colour, which blends into a thick flow. The name is truncated so that the rate fits.
-/*>>draw_flow_label*/ fn tag(svg: &mut SvgBuilder, (x, y): (f64, f64), max_width: f64, colour: Colour, (name, rate): (&str, f64)) {
+fn draw_flow_label(
+    svg: &mut SvgBuilder,
+    (x, y): (f64, f64),
+    max_width: f64,
+    colour: Colour,
+    (name, rate): (&str, f64),
+) {
     let style = TextStyle::new(12.0, Colour::OnClass).bold();
     let rate = format_per_second(rate);
-    let name = Font::bold(12.0).cut(name, max_width - 12.0 - text_width(style, &rate));
+    let name = Font::bold(12.0).truncate(name, max_width - 12.0 - text_width(style, &rate));
     let text = format!("{name} {rate}");
     svg.rect([x, y - 8.5, text_width(style, &text) + 8.0, 17.0], 5.0, Style::fill(colour));
     svg.text(x + 4.0, y + 4.0, style, &text);

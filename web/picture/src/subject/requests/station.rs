@@ -10,7 +10,7 @@ use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
 /// The candidate sizes of a queue cell. The largest at which the whole queue fits is used.
-/*>>CELL_SIZES*/ const CELLS: [f64; 11] = [26.0, 21.0, 18.0, 15.0, 13.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0];
+const CELL_SIZES: [f64; 11] = [26.0, 21.0, 18.0, 15.0, 13.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0];
 
 pub fn draw_box(svg: &mut SvgBuilder, area: Area) {
     svg.rect(area.inset(0.5, 0.5), 8.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
@@ -29,7 +29,7 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
 }
 
 /// Draws the box for the clients or, within a call chain, for the calling layer.
-/*>>draw_clients*/ pub fn clients(svg: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
+pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
     draw_box(svg, area);
     let count = canvas.lang.count(layer.clients as u64, Text::OneClient, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
@@ -56,13 +56,13 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
 }
 
 /// Draws a cell for each waiting attempt, starting at the server's side. If there are too many, draws every n-th.
-/*>>draw_queue*/ pub fn queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
+pub fn draw_queue(svg: &mut SvgBuilder, layer: &Layer, area: Area) {
     draw_box(svg, area);
     let inner = area.inset(5.0, 4.0);
     let grid = |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
     let fits_queue =
         |side: &f64| *side <= inner.height && grid(*side).iter().product::<usize>() >= layer.queue.len().max(30);
-    let side = CELLS.into_iter().find(fits_queue).unwrap_or(6.0);
+    let side = CELL_SIZES.into_iter().find(fits_queue).unwrap_or(6.0);
     let [columns, rows] = grid(side);
     let width = side - (side / 6.0).max(1.5);
     let top = inner.y + (inner.height - rows as f64 * side + side - width) / 2.0;
@@ -88,7 +88,7 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
 }
 
 /// Draws the numbers of waiting and abandoned attempts at the bottom of `area`.
-/*>>draw_queue_labels*/ pub fn queue_words(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
+pub fn draw_queue_labels(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let abandoned = layer.abandoned();
     let mut y = area.bottom() - 4.0;
     if area.height >= 36.0 {
@@ -96,7 +96,8 @@ fn draw_centred_lines(svg: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &st
         let count = abandoned.to_string();
         svg.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
         svg.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
-        let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|template| canvas.fill(template, &[&count]));
+        let [long, short] =
+            [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|template| canvas.fill(template, &[&count]));
         let text = if text_width(small_style(), &long) <= area.width - 16.0 { long } else { short };
         keyed_group(svg, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |svg| {
             label(svg, (area.x + 16.0, y), small_style(), area.width - 16.0, &text);
@@ -131,16 +132,18 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
 }
 
 /// Draws a single server with its rate, or a tile for each of several. If not all fit, faulty ones come first.
-/*>>draw_servers*/ pub fn servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
+pub fn draw_servers(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let workers = || layer.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
     let count = layer.nodes.len();
     let columns = if layer.nodes.len() > 2 { 2 } else { 1 };
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
     let shown = if count > columns * rows { columns * rows - 1 } else { count };
     let has_priority = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
-    for (index, worker) in workers().filter(has_priority).chain(workers().filter(|worker| !has_priority(worker))).take(shown).enumerate() {
+    for (index, worker) in
+        workers().filter(has_priority).chain(workers().filter(|worker| !has_priority(worker))).take(shown).enumerate()
+    {
         let tile = area.cell(index, [columns, rows], 2.0);
-        button(svg, ClickAction::Worker(worker.id), &worker.name, |svg| server(svg, canvas, layer, worker, tile));
+        button(svg, ClickAction::Worker(worker.id), &worker.name, |svg| draw_server(svg, canvas, layer, worker, tile));
     }
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);
@@ -149,7 +152,7 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
     }
 }
 
-/*>>draw_server*/ fn server(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
+fn draw_server(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
     let fault_label = fault_label(worker);
     let is_busy = !worker.running.is_empty();
     let style = match fault_label {
@@ -162,11 +165,15 @@ pub fn fault_label(worker: &WorkerView) -> Option<Text> {
         (TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(), worker.name.as_str());
     let value_size: f64 = if area.height < 80.0 { 12.0 } else { 24.0 };
     let state = canvas.translate(fault_label.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
-    let state =
-        (if fault_label.is_some() { TextStyle::new(value_size.min(16.0), Colour::Bad).bold() } else { small_style() }, state);
+    let state = (
+        if fault_label.is_some() { TextStyle::new(value_size.min(16.0), Colour::Bad).bold() } else { small_style() },
+        state,
+    );
     let rate = format_per_second(layer.served);
-    let served =
-        [(TextStyle::new(value_size, Colour::Text).bold(), rate.as_str()), (small_style(), canvas.translate(Text::Served))];
+    let served = [
+        (TextStyle::new(value_size, Colour::Text).bold(), rate.as_str()),
+        (small_style(), canvas.translate(Text::Served)),
+    ];
     match (layer.nodes.len(), fault_label) {
         (1, None) => draw_centred_lines(svg, area, &[title, served[0], served[1]]),
         (1, Some(_)) => draw_centred_lines(svg, area, &[title, state, served[0]]),

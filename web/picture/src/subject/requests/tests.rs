@@ -10,7 +10,7 @@ use switchyard::guard::Circuit;
 use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
-/*>>MANY_CLIENTS*/ const CROWD: &str = "version: 1
+const MANY_CLIENTS: &str = "version: 1
 title: A crowd with all protections
 until: 3s
 nodes: [{name: a-worker-with-a-very-long-name-indeed, count: 300}]
@@ -35,30 +35,32 @@ workload:
   - {class: e, service: {fixed: 1s}}
 policies: {client: {timeout: 3s}}";
 
-/*>>frame_at*/ fn at(player: &mut Player, millis: u64) -> Frame {
+fn frame_at(player: &mut Player, millis: u64) -> Frame {
     player.seek(Time(millis * 1_000));
     player.frame()
 }
 
 fn texts(frame: &Frame, key: &str) -> String {
-    Drawn::of(frame, Lang::En, DESKTOP_SIZE).texts_of(key).join("|")
+    Drawn::render(frame, Lang::En, DESKTOP_SIZE).texts_of(key).join("|")
 }
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    assert_is_sound(PictureKind::Requests, &[CROWD, CHAIN]);
+    assert_is_sound(PictureKind::Requests, &[MANY_CLIENTS, CHAIN]);
 }
 
 #[test]
 fn queue_matches_the_queues_of_the_workers() {
     for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket", "backpressure"] {
         for_each_frame(&mut player(key), 8, |frame| {
-            let model = Model::of(frame, Lang::En);
+            let model = Model::from_frame(frame, Lang::En);
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
             let queued: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
             assert_eq!(queued as u64, frame.view.tally.waiting, "{key}");
             // A view does not list the tasks that have arrived at a paused worker.
-            for layer in model.layers.iter().filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up)) {
+            for layer in
+                model.layers.iter().filter(|_| frame.view.workers.iter().all(|worker| worker.health == Health::Up))
+            {
                 let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
                 let abandoned_count = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
@@ -78,9 +80,9 @@ fn rates_are_the_growth_of_the_counts() {
     for key in ["retry-budget", "token-bucket", "retry-layers"] {
         let mut player = player(key);
         for millis in [13_000, 8_500, 6_000] {
-            let before = at(&mut player, millis - 2_000).view.metrics.clients().unwrap().layers.clone();
-            let frame = at(&mut player, millis);
-            let model = Model::of(&frame, Lang::En);
+            let before = frame_at(&mut player, millis - 2_000).view.metrics.clients().unwrap().layers.clone();
+            let frame = frame_at(&mut player, millis);
+            let model = Model::from_frame(&frame, Lang::En);
             let after = &frame.view.metrics.clients().unwrap().layers;
             for ((layer, old), new) in model.layers.iter().zip(&before).zip(after) {
                 let increases = [
@@ -105,7 +107,7 @@ fn caption_and_gauge_match_the_breaker_state() {
     let mut player = player("breaker-or-outage");
     let mut open = 0;
     for millis in (1..15).rev().map(|second| second * 1_000) {
-        let frame = at(&mut player, millis);
+        let frame = frame_at(&mut player, millis);
         let is_open = frame.view.metrics.clients().unwrap().each[0].circuit == Some(Circuit::Open);
         assert_eq!((PICTURE.caption)(&frame, Lang::En).text.contains("breaker is open"), is_open);
         assert_eq!(texts(&frame, "gauge-0-1").contains("open for"), is_open);
@@ -125,7 +127,7 @@ fn a_budget_that_refuses_is_empty() {
         for count in failures.iter().filter(|count| count.reason == switchyard::failure::Failure::BudgetSpent) {
             let time = end.trace().get(count.last.unwrap()).unwrap().at;
             player.seek(time);
-            let model = Model::of(&player.frame(), Lang::En);
+            let model = Model::from_frame(&player.frame(), Lang::En);
             let reading = &model.layers[0].gauges[GUARD_GAUGE].readings[0];
             assert!(reading.level[0] <= reading.mark.unwrap_or(0.0), "{key}: {}", reading.text);
             refusals += 1;
@@ -136,13 +138,13 @@ fn a_budget_that_refuses_is_empty() {
 
 #[test]
 fn caption_reports_a_fault_older_than_the_event_window() {
-    let caption = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).text;
+    let caption = (PICTURE.caption)(&frame_at(&mut player("metastable"), 20_000), Lang::En).text;
     assert!(caption.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{caption}");
 }
 
 #[test]
 fn work_on_forgotten_tasks_counts_as_served() {
-    let model = Model::of(&at(&mut player("metastable"), 40_000), Lang::En);
+    let model = Model::from_frame(&frame_at(&mut player("metastable"), 40_000), Lang::En);
     assert!(model.layers[0].served > 80.0);
     assert!(model.layers[0].served == model.layers[0].wasted);
 }
@@ -151,9 +153,9 @@ fn work_on_forgotten_tasks_counts_as_served() {
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
-    for (key, scenario) in
-        scenarios.filter(|(key, scenario)| PictureKind::of(scenario) == PictureKind::Requests && *key != "retry-storm")
-    {
+    for (key, scenario) in scenarios.filter(|(key, scenario)| {
+        PictureKind::from_scenario(scenario) == PictureKind::Requests && *key != "retry-storm"
+    }) {
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
@@ -161,6 +163,9 @@ fn each_knob_changes_the_result() {
         };
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
         let baseline = result(&knob.choices[knob.chosen]);
-        assert!(knob.choices.iter().filter(|choice| !choice.overrides.is_empty()).any(|choice| result(choice) != baseline), "{key}");
+        assert!(
+            knob.choices.iter().filter(|choice| !choice.overrides.is_empty()).any(|choice| result(choice) != baseline),
+            "{key}"
+        );
     }
 }

@@ -64,25 +64,28 @@ fn data(frame: &Frame) -> Option<DataFigures> {
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|worker| worker.health == Health::Crashed);
+    let down =
+        owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|worker| worker.health == Health::Crashed);
     let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
         let sentence = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
-        return StageCaption { text: sentence, detail: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
+        return StageCaption {
+            text: sentence,
+            detail: copying.unwrap_or_else(|| describe_spread(frame, lang, owners)),
+        };
     }
     if owners.has_changed() {
         let changed = owners.left_and_joined().concat();
-        let needless = owners.share(|item| item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to));
+        let needless =
+            owners.share(|item| item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to));
         let detail = copying.unwrap_or_else(|| {
             fill(Text::RingNeedless, &[&format_percent(owners.moved_share_min()), &format_percent(needless)])
         });
-        return StageCaption { text: change(frame, lang, owners), detail };
+        return StageCaption { text: describe_change(frame, lang, owners), detail };
     }
-    let recent = RecentPicks::of(frame);
+    let recent = RecentPicks::from_frame(frame);
     let last = recent.shown_pick(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
-    let sentence = match last
-        .map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to)))
-    {
+    let sentence = match last.map(|(pick, item)| (pick, item, owners.name_of(lang, item), frame.node_name(item.to))) {
         Some((pick, item, key, owner)) if pick.node == item.to && owners.noun == Text::RingKeys => {
             fill(Text::RingHashed, &[&key, &owner])
         }
@@ -94,12 +97,12 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let detail = if owners.is_bounded() && !recent.picks.is_empty() {
         fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()])
     } else {
-        copying.unwrap_or_else(|| spread(frame, lang, owners))
+        copying.unwrap_or_else(|| describe_spread(frame, lang, owners))
     };
     StageCaption { text: sentence, detail }
 }
 
-/*>>describe_change*/ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
+fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     let changes = owners
         .left_and_joined()
         .into_iter()
@@ -114,18 +117,26 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     });
     let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
     let [moved, alternative] = [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
-    lang.fill(Text::RingMoved, &[&changes_text, &moved, lang.translate(owners.noun), owners.alternative.0.name(lang), &alternative])
+    lang.fill(
+        Text::RingMoved,
+        &[&changes_text, &moved, lang.translate(owners.noun), owners.alternative.0.name(lang), &alternative],
+    )
 }
 
 /// Describes the nodes that own the most and the fewest items. If only a sample is drawn, states the sample size instead.
-/*>>describe_spread*/ fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
+fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
         return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);
     }
     let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
-    let ((max_count, largest_owner), (min_count, smallest_owner)) = counts().max().zip(counts().min()).unwrap_or_default();
+    let ((max_count, largest_owner), (min_count, smallest_owner)) =
+        counts().max().zip(counts().min()).unwrap_or_default();
     let noun = lang.translate(owners.noun);
-    fill_text(lang, Text::RingSpread, &[&frame.node_name(largest_owner), &noun, &max_count, &frame.node_name(smallest_owner), &min_count])
+    fill_text(
+        lang,
+        Text::RingSpread,
+        &[&frame.node_name(largest_owner), &noun, &max_count, &frame.node_name(smallest_owner), &min_count],
+    )
 }
 
 fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
@@ -138,6 +149,7 @@ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         None => fill_text(lang, Text::RingEndKeys, &[&tally.moved, &tally.arrived]),
     };
     let copying = data.filter(|data| data.pending > 0).map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
-    let fallback = || if owners.has_changed() { change(frame, lang, owners) } else { latency_text(frame, lang) };
+    let fallback =
+        || if owners.has_changed() { describe_change(frame, lang, owners) } else { latency_text(frame, lang) };
     StageCaption { text: sentence, detail: unfinished_caption(frame, lang).or(copying).unwrap_or_else(fallback) }
 }

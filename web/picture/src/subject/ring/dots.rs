@@ -73,7 +73,7 @@ impl Grid {
     }
 
     /// Returns the centre of cell `index`, with the grid left-aligned and vertically centred in `area`.
-    /*>>cell_centre*/ pub fn at(&self, area: Area, index: usize) -> (f64, f64) {
+    pub fn cell_centre(&self, area: Area, index: usize) -> (f64, f64) {
         let column = (index % self.columns) as f64;
         let row = (index / self.columns) as f64;
         (area.x + self.pitch * (column + 0.5), area.middle().1 + self.pitch * (row + 0.5 - self.rows as f64 / 2.0))

@@ -1,8 +1,8 @@
 //! Draws keys or shards as grids in numerical order, either coloured by owner or comparing which ones two methods move.
 
+use super::captions::main_metric;
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, RingItem, State, colour};
-use super::captions::main_metric;
 use crate::numbers::format_percent;
 use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::Canvas;
@@ -16,16 +16,21 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const TILES_MAX: usize = 24;
 
 /// Draws the items by owner as a grid, for methods that have no hash ring.
-/*>>draw_owner_grid*/ pub fn owners(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
+pub fn draw_owner_grid(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &RecentPicks, area: Area) {
     let (colour, [value, metric_name, note]) = main_metric(canvas.frame, canvas.lang, owners, recent);
     let (value_style, style) = if area.width < 400.0 {
         (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text))
     } else {
         (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text))
     };
-    keyed_group(svg, "figure", (area.x, area.y + value_style.size * 0.9), |svg| svg.text(0.0, 0.0, value_style, &value));
-    let (x, y) =
-        if area.width < 240.0 { (0.0, value_style.size + 12.0) } else { (text_width(value_style, &value) + 10.0, value_style.size * 0.45) };
+    keyed_group(svg, "figure", (area.x, area.y + value_style.size * 0.9), |svg| {
+        svg.text(0.0, 0.0, value_style, &value)
+    });
+    let (x, y) = if area.width < 240.0 {
+        (0.0, value_style.size + 12.0)
+    } else {
+        (text_width(value_style, &value) + 10.0, value_style.size * 0.45)
+    };
     label(svg, (area.x + x, area.y + y), style, area.width - x, &metric_name);
     let below = y + style.size + 4.0;
     label(
@@ -38,16 +43,18 @@ const TILES_MAX: usize = 24;
     let rest = area.split_top(below, style.size).1;
     let last_requested = recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     if owners.items.len() <= TILES_MAX {
-        return tiles(svg, canvas, owners, last_requested, rest);
+        return draw_tiles(svg, canvas, owners, last_requested, rest);
     }
     let (grid_area, foot) = rest.split_top(rest.height - 18.0, 0.0);
     let grid = Grid::new(grid_area, owners.items.len(), 60.0);
     let mut dots = Dots::default();
     let grid_area = grid_area.inset((grid_area.width - grid.width()) / 2.0, 0.0);
-    owners.items.iter().enumerate().for_each(|(index, item)| dots.add_item(grid.at(grid_area, index), item));
+    owners.items.iter().enumerate().for_each(|(index, item)| dots.add_item(grid.cell_centre(grid_area, index), item));
     dots.draw(svg, grid.pitch);
-    if let Some(index) = last_requested.and_then(|last_requested| owners.items.iter().position(|item| item.number == last_requested.number)) {
-        let (x, y) = grid.at(grid_area, index);
+    if let Some(index) = last_requested
+        .and_then(|last_requested| owners.items.iter().position(|item| item.number == last_requested.number))
+    {
+        let (x, y) = grid.cell_centre(grid_area, index);
         svg.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
     label(svg, (foot.x, foot.bottom() - 3.0), small_style(), foot.width, &legend(canvas, owners, foot.width));
@@ -69,7 +76,7 @@ fn legend(canvas: &Canvas, owners: &Owners, max_width: f64) -> String {
     parts.join(" · ")
 }
 
-/*>>draw_tiles*/ fn tiles(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last_requested: Option<&RingItem>, area: Area) {
+fn draw_tiles(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last_requested: Option<&RingItem>, area: Area) {
     let count = owners.items.len();
     let columns =
         ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round() as usize).clamp(1, count.max(1));
@@ -84,18 +91,11 @@ fn legend(canvas: &Canvas, owners: &Owners, max_width: f64) -> String {
         } else {
             0.16
         });
-        svg.rect(
-            tile,
-            8.0,
-            if item.has_moved() { style.edge(MOVED, 3.0) } else { style.edge(colour(item.to), 1.0) },
-        );
+        svg.rect(tile, 8.0, if item.has_moved() { style.edge(MOVED, 3.0) } else { style.edge(colour(item.to), 1.0) });
         let to = canvas.frame.node_name(item.to);
         let size = (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0);
-        let moved = if item.has_moved() {
-            format!("{} → {to}", canvas.frame.node_name(item.from))
-        } else {
-            to.clone()
-        };
+        let moved =
+            if item.has_moved() { format!("{} → {to}", canvas.frame.node_name(item.from)) } else { to.clone() };
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         keyed_group(svg, &format!("thing-{index}"), (0.0, 0.0), |svg| {
             let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
@@ -122,13 +122,16 @@ pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, a
         let mut dots = Dots::default();
         for (index, moves) in moves.iter().enumerate() {
             let (colour, size) = if *moves { (MOVED, 86) } else { (Colour::Strong, 36) };
-            dots.add(grid.at(grid_area, index), colour, size);
+            dots.add(grid.cell_centre(grid_area, index), colour, size);
         }
         dots.draw(svg, grid.pitch);
         let x = grid_area.x + grid.width() + 10.0;
         let y = label_area.middle().1;
-        let lines =
-            Font::bold(12.0).wrap(method.name(canvas.lang), label_area.width, if label_area.height > 90.0 { 3 } else { 1 });
+        let lines = Font::bold(12.0).wrap(
+            method.name(canvas.lang),
+            label_area.width,
+            if label_area.height > 90.0 { 3 } else { 1 },
+        );
         for (line, text) in (0..).zip(lines.iter().rev()) {
             svg.text(x, y - 8.0 - 14.0 * f64::from(line), TextStyle::new(12.0, Colour::Text).bold(), text);
         }

@@ -36,7 +36,8 @@ pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let view = &frame.view.balance_policy;
     let mut policy = BalancePolicy::new(view.key).filter(|_| METHODS.contains(&view.key))?;
     view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
-    let keys = frame.session().scenario().workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count)).max()?;
+    let keys =
+        frame.session().scenario().workload.iter().filter_map(|source| Some(source.keys.as_ref()?.count)).max()?;
     let now = nodes(frame);
     now.iter().find(|node| node.eligible)?;
     let before = nodes_before_change(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
@@ -92,7 +93,7 @@ impl OwnersQuery {
         let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
         let [[from, to], [other_from, other_to]] =
             [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
-        let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
+        let circles = nodes.each_ref().map(|nodes| Circle::from_policy(policy, nodes));
         let to_item = |(number, (from, to))| {
             let position = circles[1].as_ref().map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
             RingItem { number, position, from, to, state: State::Present }
@@ -107,7 +108,9 @@ impl OwnersQuery {
             items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
             total: *keys as usize,
             noun: Text::RingKeys,
-            members: nodes.each_ref().map(|states| states.iter().filter(|node| node.eligible).map(|node| node.id).collect()),
+            members: nodes
+                .each_ref()
+                .map(|states| states.iter().filter(|node| node.eligible).map(|node| node.id).collect()),
             points: [0, 1].map(on_ring),
             transfers: Vec::new(),
         })

@@ -23,7 +23,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let area = title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
-    let max_load = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|bound| bound + 1)).max();
+    let max_load =
+        workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|bound| bound + 1)).max();
     let floor = area.bottom() - 16.0;
     let max_load = max_load.unwrap_or(0).max(4);
     let task_height = (area.height - 20.0)
@@ -37,7 +38,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
         centred_label(svg, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
         keyed_group(svg, &format!("load-{}", worker.id.0), (x, floor - 2.0), |svg| {
-            stack(svg, canvas, owners, worker, [width, task_height])
+            draw_stack(svg, canvas, owners, worker, [width, task_height])
         });
         if let Some(y) = bounds[index].map(|bound| floor - 3.0 - task_height * bound as f64) {
             svg.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
@@ -71,14 +72,21 @@ fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usi
 }
 
 /// Draws a worker's tasks upwards from the origin. Under bounded loads a task has the colour of its key's owner, so tasks that overflowed to another node are easy to spot.
-/*>>draw_stack*/ fn stack(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [width, task_height]: [f64; 2]) {
+fn draw_stack(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    worker: &WorkerView,
+    [width, task_height]: [f64; 2],
+) {
     if load(worker) > TASKS_MAX || task_height < 4.0 {
         let bar = Area::new(-width / 2.0, -task_height * load(worker) as f64, width, task_height * load(worker) as f64);
         svg.rect(bar, 2.0, Style::fill(colour(worker.id)));
         return centred_label(svg, bar, TextStyle::new(11.0, Colour::OnClass).bold(), &[&load(worker).to_string()]);
     }
     for (index, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
-        let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height).inset(0.0, task_height.min(24.0) / 16.0);
+        let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height)
+            .inset(0.0, task_height.min(24.0) / 16.0);
         let item = owners.item_of(canvas.frame, task.id);
         let owner = item.filter(|_| owners.is_bounded()).map_or(worker.id, |item| item.to);
         let style = Style::fill(colour(owner));

@@ -81,7 +81,8 @@ impl Owners {
 
     /// Returns the nodes that left and the nodes that joined.
     pub fn left_and_joined(&self) -> [Vec<NodeId>; 2] {
-        let only_in = |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
+        let only_in =
+            |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
         [0, 1].map(|side| only_in(side).copied().collect())
     }
 
@@ -103,7 +104,9 @@ impl Owners {
 
     /// Returns the number of items that `node` owns before and after the change.
     pub fn counts(&self, node: NodeId) -> [usize; 2] {
-        self.items.iter().fold([0, 0], |[before, after], item| [before + usize::from(item.from == node), after + usize::from(item.to == node)])
+        self.items.iter().fold([0, 0], |[before, after], item| {
+            [before + usize::from(item.from == node), after + usize::from(item.to == node)]
+        })
     }
 
     /// Returns the item for the key of `task`, if it is among `items`.
@@ -135,13 +138,15 @@ impl Method {
 
 /// Collects the points of a ring. The result is empty if there are more than `POINTS_MAX`.
 pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
-    Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS_MAX).unwrap_or_default()
+    Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>())
+        .filter(|points| points.len() <= POINTS_MAX)
+        .unwrap_or_default()
 }
 
 /// Calls `query` with the `World` of the branch that `frame` shows.
 pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     let session = frame.session();
-    query(session.beside_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
+    query(session.compared_world().filter(|_| frame.side == StageSide::Compared).unwrap_or(session.world()))
 }
 
 pub fn colour(node: NodeId) -> Colour {

@@ -20,7 +20,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let changed = owners.left_and_joined().concat();
     let max_rows = ROWS_MAX.min(((area.height - 20.0) / ROW_HEIGHT_MIN) as usize);
     let workers = visible_workers(canvas.frame, max_rows, |worker| changed.contains(&worker.id));
-    let area = head(svg, canvas, owners, area, workers.len());
+    let area = draw_heading(svg, canvas, owners, area, workers.len());
     let names_width = workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
     let left_width = (names_width + 12.0).clamp(26.0, area.width * 0.3);
     let is_tight = area.width < 240.0;
@@ -28,7 +28,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let arrows_width = if owners.has_changed() { (area.width * 0.13).round() } else { 0.0 };
     let row = |index| area.cell(index, [1, workers.len()], 0.0);
     let dots_area = |index| {
-        Area { x: area.x + left_width + 6.0, width: area.width - left_width - right_width - arrows_width - 8.0, ..row(index) }.inset(0.0, 1.5)
+        Area {
+            x: area.x + left_width + 6.0,
+            width: area.width - left_width - right_width - arrows_width - 8.0,
+            ..row(index)
+        }
+        .inset(0.0, 1.5)
     };
     let items_of = |node| owners.items.iter().filter(move |item| item.from == node || item.to == node);
     let longest = workers.iter().map(|worker| items_of(worker.id).count()).max().unwrap_or(0);
@@ -44,7 +49,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let row_items =
             unmoved.chain(owned().filter(|item| item.has_moved())).chain(items_of(node).filter(|item| item.to != node));
         for (cell, item) in row_items.enumerate() {
-            let at = grid.at(dots_area(index), cell);
+            let at = grid.cell_centre(dots_area(index), cell);
             if item.to == node { dots.add_item(at, item) } else { dots.add_hollow(at, Colour::Strong, 52) }
         }
         draw_row_labels(svg, canvas, owners, worker, row(index), [left_width, right_width]);
@@ -52,10 +57,16 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     dots.draw(svg, grid.pitch);
     let y = |node: NodeId| workers.iter().position(|worker| worker.id == node).map(|index| row(index).middle().1);
     let x = dots_area(0).x + grid.width() + 4.0;
-    flows(svg, owners, &workers, Area { x, width: (area.right() - right_width - x).min(2.0 * arrows_width), ..area }, &y);
+    draw_flows(
+        svg,
+        owners,
+        &workers,
+        Area { x, width: (area.right() - right_width - x).min(2.0 * arrows_width), ..area },
+        &y,
+    );
 }
 
-/*>>draw_heading*/ fn head(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
+fn draw_heading(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
     let hidden = owners.members[1].len().saturating_sub(rows);
     let note = if hidden > 0 {
         canvas.fill(Text::PictureMore, &[&hidden.to_string()])
@@ -84,8 +95,11 @@ fn draw_row_labels(
     keyed_group(svg, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |svg| {
         button(svg, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |svg| {
             let has_state = unavailable.is_some() && row.height >= 38.0;
-            let badge =
-                Area::around((left_width / 2.0, if has_state { -6.0 } else { 0.0 }), left_width, (row.height - 1.5).min(22.0));
+            let badge = Area::around(
+                (left_width / 2.0, if has_state { -6.0 } else { 0.0 }),
+                left_width,
+                (row.height - 1.5).min(22.0),
+            );
             let (style, text_colour) = match unavailable {
                 Some(_) => (Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0).dash("3 2"), Colour::Bad),
                 None => (Style::fill(colour(worker.id)), Colour::OnClass),
@@ -95,7 +109,7 @@ fn draw_row_labels(
                 svg,
                 badge,
                 TextStyle::new(11.0, text_colour).bold(),
-                &[&Font::bold(11.0).cut(&worker.name, left_width - 5.0)],
+                &[&Font::bold(11.0).truncate(&worker.name, left_width - 5.0)],
             );
             if let Some(state) = unavailable.filter(|_| has_state) {
                 svg.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
@@ -111,7 +125,7 @@ fn draw_row_labels(
 }
 
 /// Draws a curve from each old owner to each new one, thicker the more items moved, and a dot on it for each copy in progress.
-/*>>draw_flows*/ fn flows(
+fn draw_flows(
     svg: &mut SvgBuilder,
     owners: &Owners,
     workers: &[&WorkerView],
@@ -125,18 +139,25 @@ fn draw_row_labels(
         Some([(area.x, start), (control_x, start), (control_x, end), (area.x + 7.0, end)])
     };
     for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id))) {
-        let share =
-            if from == to { 0.0 } else { owners.share(|item| (item.from, item.to) == (from, to)) };
+        let share = if from == to { 0.0 } else { owners.share(|item| (item.from, item.to) == (from, to)) };
         if let Some(curve) = curve(from, to).filter(|_| share > 0.0) {
             svg.curve(curve, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
-            svg.head(curve[2], (area.x, curve[3].1), MOVED);
+            svg.arrowhead(curve[2], (area.x, curve[3].1), MOVED);
         }
     }
-    for (curve, progress) in owners.transfers.iter().filter_map(|(from, to, progress)| Some((curve(*from, *to)?, *progress))) {
+    for (curve, progress) in
+        owners.transfers.iter().filter_map(|(from, to, progress)| Some((curve(*from, *to)?, *progress)))
+    {
         let rest = 1.0 - progress;
         // Evaluate the cubic Bézier curve at `progress`.
-        let weights = [rest * rest * rest, 3.0 * rest * rest * progress, 3.0 * rest * progress * progress, progress * progress * progress];
-        let (x, y) = curve.iter().zip(weights).fold((0.0, 0.0), |(x, y), (at, weight)| (x + at.0 * weight, y + at.1 * weight));
+        let weights = [
+            rest * rest * rest,
+            3.0 * rest * rest * progress,
+            3.0 * rest * progress * progress,
+            progress * progress * progress,
+        ];
+        let (x, y) =
+            curve.iter().zip(weights).fold((0.0, 0.0), |(x, y), (at, weight)| (x + at.0 * weight, y + at.1 * weight));
         svg.curve(curve, Style::line(MOVED, 1.5));
         svg.circle(x, y, (area.width / 12.0).clamp(4.0, 8.0), Style::fill(MOVED).edge(Colour::Panel, 2.0));
     }

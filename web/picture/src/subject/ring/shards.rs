@@ -23,10 +23,12 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let to_item = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state = if sharding.has(to, number) { State::Present } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
-            RingItem { number, position: layouts[1].place(number), from, to, state }
+            RingItem { number, position: layouts[1].ring_position(number), from, to, state }
         };
-        let alternative = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
-        let alternative_layouts = members.clone().map(|members| Layout::new(alternative, [data.shards, 0], seed, members));
+        let alternative =
+            if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
+        let alternative_layouts =
+            members.clone().map(|members| Layout::new(alternative, [data.shards, 0], seed, members));
         let alternative_moves = sample().flat_map(|shard| moves(alternative_layouts.each_ref(), shard, replicas));
         let transfer = |to: &NodeId| {
             let (_, from, start_seq) = sharding.incoming(*to)?;
@@ -36,7 +38,10 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         };
         Some(Owners {
             method: Method::Partitioner(data.partitioner),
-            alternative: (Method::Partitioner(alternative), alternative_moves.map(|(_, [from, to])| from != to).collect()),
+            alternative: (
+                Method::Partitioner(alternative),
+                alternative_moves.map(|(_, [from, to])| from != to).collect(),
+            ),
             items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(to_item).collect(),
             total: data.shards as usize * replicas.min(members[1].len()),
             noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },
@@ -51,6 +56,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
 fn moves(layouts: [&Layout; 2], shard: u32, replicas: usize) -> Vec<(u32, [NodeId; 2])> {
     let [before, after] = layouts.map(|layout| layout.holders(shard, replicas));
     let mut dropped = before.iter().filter(|node| !after.contains(node));
-    let mut from = |to: &NodeId| if before.contains(to) { *to } else { *dropped.next().or(before.first()).unwrap_or(to) };
+    let mut from =
+        |to: &NodeId| if before.contains(to) { *to } else { *dropped.next().or(before.first()).unwrap_or(to) };
     after.iter().map(|to| (shard, [from(to), *to])).collect()
 }

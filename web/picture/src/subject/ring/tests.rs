@@ -35,7 +35,7 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         let mut seen = 0;
         for_each_frame(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
-            for pick in RecentPicks::of(frame).picks.iter().take(20) {
+            for pick in RecentPicks::from_frame(frame).picks.iter().take(20) {
                 let Some(item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != item.to, has_overflowed, "{key} at {}", pick.at);
@@ -56,7 +56,7 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     assert_eq!(player.frame().view.tally.moved, 4);
     for (seconds, metric, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
         player.seek(Time(seconds * SECOND));
-        let drawn = Drawn::of(&player.frame(), Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
         assert_eq!(drawn.texts_of("figure"), vec![metric]);
         assert_eq!(&drawn.texts_of("node-1")[..], row);
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
@@ -88,7 +88,7 @@ fn shard_transfers_match_the_trace() {
         let missing = owners.items.iter().filter(|item| item.state == State::Missing).count();
         assert_eq!(missing, planned - arrived);
         assert_eq!(owners.transfers.len(), begun - arrived);
-        let drawn = Drawn::of(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
         assert_eq!((PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")), missing > 0);
         transfers_seen += owners.transfers.len();

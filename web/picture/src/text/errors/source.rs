@@ -1,6 +1,6 @@
 //! A test that finds messages without a Chinese translation in the source of the core and of the page's parsers of external input.
 
-use super::{WRAPPERS, file, notes, parts, run, script};
+use super::{WRAPPERS, file, notes, parse_template, run, script};
 use crate::text::protocol::PHRASES;
 use std::collections::BTreeSet;
 use std::fs;
@@ -65,7 +65,7 @@ const PANICS: [&str; 8] =
     ["expect", "panic!", "assert!", "assert_eq!", "assert_ne!", "debug_assert!", "debug_assert_eq!", "unreachable!"];
 
 /// Returns the string literals in `source` outside comments, tests, panics and citations.
-/*>>string_literals*/ fn texts(source: &str) -> Vec<String> {
+fn string_literals(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let mut found = Vec::new();
     // One entry per open parenthesis: whether it belongs to a call in `PANICS`.
@@ -122,22 +122,23 @@ fn parse_literal(source: &str) -> (String, usize) {
 
 /// Returns whether `text` looks like a message: several words, with no initial capital and no full stop. Help texts have both, and keys are single words.
 fn is_message(text: &str) -> bool {
-    let literal_text = shape(text).replace("{:?}", "").replace("{}", "");
+    let literal_text = normalise_template(text).replace("{:?}", "").replace("{}", "");
     let has_words = literal_text.as_bytes().windows(2).any(|pair| pair.iter().all(u8::is_ascii_lowercase));
     has_words && text.trim().contains(' ') && !text.starts_with(char::is_uppercase) && !text.ends_with('.')
 }
 
 /// Removes the placeholders' names from `template`, so that templates that match the same messages compare equal.
-/*>>normalise_template*/ fn shape(template: &str) -> String {
-    let (placeholders, end) = parts(template);
-    let placeholders = placeholders.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
+fn normalise_template(template: &str) -> String {
+    let (placeholders, end) = parse_template(template);
+    let placeholders =
+        placeholders.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
     placeholders.collect::<String>() + &end
 }
 
-/*>>collect_files*/ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
+fn collect_files(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the core lies beside the page") {
         let path = entry.expect("a listed file").path();
-        if path.is_dir() { files(&path, found) } else { found.push(path) }
+        if path.is_dir() { collect_files(&path, found) } else { found.push(path) }
     }
 }
 
@@ -147,13 +148,13 @@ fn every_core_message_has_a_chinese_translation() {
     let translated: BTreeSet<_> = [WRAPPERS, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
         .into_iter()
         .flatten()
-        .map(|(english, _)| shape(english))
+        .map(|(english, _)| normalise_template(english))
         .collect();
     let mut paths = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();
         if folder.join("Cargo.toml").is_file() && !SKIPPED_CRATES.iter().any(|name| folder.ends_with(name)) {
-            files(&folder.join("src"), &mut paths);
+            collect_files(&folder.join("src"), &mut paths);
         }
     }
     paths.extend(
@@ -173,12 +174,14 @@ fn every_core_message_has_a_chinese_translation() {
         {
             continue;
         }
-        for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {
+        for text in string_literals(&fs::read_to_string(&path).expect("source in UTF-8")) {
             if is_message(&text) && !text.starts_with(" (did you mean") && !SKIPPED_TEXTS.contains(&text.as_str()) {
                 seen += 1;
                 // The text may not be a format string, so also try it with its braces escaped.
                 let literal = text.replace('{', "{{").replace('}', "}}");
-                if !translated.contains(&shape(&text)) && !translated.contains(&shape(&literal)) {
+                if !translated.contains(&normalise_template(&text))
+                    && !translated.contains(&normalise_template(&literal))
+                {
                     missing.insert(format!("    {text:?}, \"\"; // {name}"));
                 }
             }
@@ -193,5 +196,5 @@ fn every_core_message_has_a_chinese_translation() {
 fn literal_scan_skips_comments_chars_and_panics() {
     let source =
         "// \"no\"\nlet a = '\"'; f(\"one {b:?} \\\"two\\\" \\\n    three\").expect(\"not this\"); g::<'a>(\"four\")";
-    assert_eq!(texts(source), ["one {b:?} \"two\" three", "four"]);
+    assert_eq!(string_literals(source), ["one {b:?} \"two\" three", "four"]);
 }

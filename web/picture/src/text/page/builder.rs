@@ -23,7 +23,7 @@ sections! { $ builder:
     BuildIdle: "No tier has any work.", "各层都没有负载。";
     BuildRoomy: "{0} is the busiest tier, and has room: {1} % busy.", "最忙的是 {0}，利用率 {1}%，仍有余量。";
     BuildBottleneckAt: "{0} is the bottleneck: {1} % busy.", "瓶颈是 {0}：利用率 {1}%。";
-    BuildNoRoom: "{0} is the bottleneck: {1} % busy, with no room for a crash.", "瓶颈是 {0}：利用率 {1}%，经不起一次崩溃。";
+    BuildNoCapacity: "{0} is the bottleneck: {1} % busy, with no room for a crash.", "瓶颈是 {0}：利用率 {1}%，经不起一次崩溃。";
     BuildSaturated: "{0} is saturated: {1} % busy.", "{0} 已经饱和：利用率 {1}%。";
     BuildUneven: "{0} is the bottleneck: {1} % busy, while its tier is at {2} %.", "瓶颈是 {0}：利用率 {1}%，而整层只有 {2}%。";
     BuildBottleneck: "Bottleneck", "瓶颈";

@@ -173,15 +173,15 @@ sections! { $ plane:
 
     EvBroken: "safety violated: {0} ({1})", "安全性被违反：{0}（{1}）";
     Promises: "Safety, checked at every event", "安全性（每个事件之后都检查）";
-    PromiseHolds: "holds", "成立";
-    PromiseBroken: "violated", "被违反";
-    PromiseElection: "election safety", "选举安全性";
-    PromiseAppendOnly: "leader append-only", "领导者只追加";
-    PromiseMatching: "log matching", "日志匹配性";
-    PromiseCompleteness: "leader completeness", "领导者完整性";
-    PromiseStateMachine: "state machine safety", "状态机安全性";
-    PromiseOnce: "exactly-once completion", "任务恰好完成一次";
-    PromiseFencing: "fencing", "过期的尝试被拒绝";
+    GuaranteeHolds: "holds", "成立";
+    GuaranteeBroken: "violated", "被违反";
+    GuaranteeElection: "election safety", "选举安全性";
+    GuaranteeAppendOnly: "leader append-only", "领导者只追加";
+    GuaranteeMatching: "log matching", "日志匹配性";
+    GuaranteeCompleteness: "leader completeness", "领导者完整性";
+    GuaranteeStateMachine: "state machine safety", "状态机安全性";
+    GuaranteeOnce: "exactly-once completion", "任务恰好完成一次";
+    GuaranteeFencing: "fencing", "过期的尝试被拒绝";
     BreachElection: "{0} is elected in term {1}, in which another node was elected before", "{0} 在任期 {1} 当选，而该任期已选出另一个节点";
     BreachAppendOnly: "{0} leads term {1} and no longer has its entry {2}", "{0} 是任期 {1} 的领导者，自己的条目 {2} 却不见了";
     BreachMatching: "entry {2} in the log of {0} differs from that of the same term in another log", "{0} 日志中的条目 {2} 与另一日志中同一任期的条目不同";

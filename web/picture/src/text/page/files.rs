@@ -59,7 +59,7 @@ sections! { $ files:
     SavedAt: "at {0}", "位于 {0}";
     SavedBranches: "{0} branches", "{0} 个分支";
     SavedDeed: "{0} thing done by hand", "手动操作 {0} 次";
-    SavedDeeds: "{0} things done by hand", "手动操作 {0} 次";
+    SavedActions: "{0} things done by hand", "手动操作 {0} 次";
     SavedWhen: "saved {0}", "保存于 {0}";
     LeftWhen: "left {0}", "离开于 {0}";
     LeftTitle: "Left without saving", "离开时未保存";
@@ -93,10 +93,10 @@ sections! { $ files:
     ExportAction: "Save a figure or data", "保存图或数据";
     ExportTitle: "Figure and data", "图与数据";
     ExportKind: "Shows", "内容";
-    ExportDress: "For", "用于";
-    DressLight: "light pages and slides", "浅色页面与幻灯片";
-    DressDark: "dark pages and projectors", "深色页面与投影";
-    DressPrint: "paper, black on white", "黑白打印";
+    ExportTheme: "For", "用于";
+    ExportThemeLight: "light pages and slides", "浅色页面与幻灯片";
+    ExportThemeDark: "dark pages and projectors", "深色页面与投影";
+    ExportThemePrint: "paper, black on white", "黑白打印";
     ExportScale: "PNG size", "PNG 尺寸";
     ExportCaption: "Caption", "图注";
     ExportLink: "Link to this run", "指向这次运行的链接";

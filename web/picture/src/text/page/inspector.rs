@@ -114,7 +114,7 @@ sections! { $ inspector:
     AndMore: "and {0} more", "另有 {0} 个";
     Chosen: "chosen", "选中";
     RuledDown: "declared dead", "已被判定为宕机";
-    RuledNoRoom: "no room now", "目前资源不足";
+    RuledNoCapacity: "no room now", "目前资源不足";
     RuledTooSmall: "too small for it", "容量不够";
     SearchBound: "best possible", "可能的最优值";
     OfPlan: "{0} of the plan", "整个方案的{0}";

@@ -42,9 +42,9 @@ sections! { $ protocols:
     LogLegendPlain: "Colour: term. Dashed: not known to be committed. Line: applied. ○ a hole. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。○ 空洞。斜纹：已在快照中。";
     Lease: "lease left", "租约剩余";
     RingAsks: "{0} is taking over", "{0} 正在接任";
-    StoryCrashedOther: "It was not the leader.", "它不是领导者。";
-    PromisePeriods: "term order", "任期顺序";
-    PromiseLease: "one lease at a time", "同时只有一份租约";
+    CaptionCrashedOther: "It was not the leader.", "它不是领导者。";
+    GuaranteePeriods: "term order", "任期顺序";
+    GuaranteeLease: "one lease at a time", "同时只有一份租约";
     BreachPeriods: "{0} holds entry {2} from after term {1}, the last that it promised", "{0} 的条目 {2} 晚于它最后承诺的任期 {1}";
     BreachLease: "{0} serves in term {1} while the lease of another node is still running", "{0} 在任期 {1} 开始服务，而另一个节点的租约还没有到期";
     }

@@ -21,12 +21,12 @@ sections! { $ race:
     BindingEarlyShort: "early binding", "早绑定";
     BindingLateShort: "late binding", "晚绑定";
     FirstLane: "The other lanes are compared with this one.", "其他赛道与本赛道比较。";
-    NotParted: "No difference from A so far.", "到目前为止与 A 相同。";
-    PartedAt: "Differs from A from {0} on:", "从 {0} 起与 A 不同：";
-    PartedHint: "Go to the first difference", "转到第一处不同";
-    PartedBoth: "here {0}, in A {1}.", "本赛道 {0}；A 中 {1}。";
-    PartedHere: "here {0}, in A it does not.", "本赛道 {0}；A 中没有。";
-    PartedThere: "in A {0}, here it does not.", "A 中 {0}；本赛道没有。";
+    NotDiverged: "No difference from A so far.", "到目前为止与 A 相同。";
+    DivergedAt: "Differs from A from {0} on:", "从 {0} 起与 A 不同：";
+    DivergedHint: "Go to the first difference", "转到第一处不同";
+    DivergedBoth: "here {0}, in A {1}.", "本赛道 {0}；A 中 {1}。";
+    DivergedInThisLane: "here {0}, in A it does not.", "本赛道 {0}；A 中没有。";
+    DivergedInFirstLane: "in A {0}, here it does not.", "A 中 {0}；本赛道没有。";
     MoveStarts: "{0} starts on {1}", "{0} 在 {1} 上开始运行";
     MoveStops: "{0} stops on {1}", "{0} 在 {1} 上停止运行";
     MeanTurnaround: "turnaround", "平均周转时间";

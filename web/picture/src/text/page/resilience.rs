@@ -54,8 +54,8 @@ sections! { $ resilience:
     Spare: "spare", "备机";
     Serving: "serving", "服务中";
     Abandoned: "its client has left", "客户端已不再等待";
-    ClientsStory: "{0} of {1} requests answered in time, {2} failed.", "{1} 个请求中，{0} 个按时得到答复，{2} 个失败。";
-    ClientsStoryWasted: "Grey tasks are wasted work: their clients have stopped waiting.", "灰色的任务是白做的：客户端已经不再等它们。";
+    ClientsCaption: "{0} of {1} requests answered in time, {2} failed.", "{1} 个请求中，{0} 个按时得到答复，{2} 个失败。";
+    ClientsCaptionWasted: "Grey tasks are wasted work: their clients have stopped waiting.", "灰色的任务是白做的：客户端已经不再等它们。";
     ServiceIsUp: "The service is up.", "服务正常。";
     ServiceIsDown: "The service is down.", "服务中断。";
     StallFor: "Stall {0} for {1}", "让 {0} 停顿 {1}";

@@ -70,21 +70,21 @@ sections! { $ stage:
     LeadWorkerUnwatched: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";
     LeadCrashWorker: "Crash {0}", "让 {0} 宕机";
     LeadRace: "Compare policies", "比较策略";
-    StoryCrashed: "{0} has crashed.", "{0} 已宕机。";
-    StoryCrashedLeader: "The others notice when they hear nothing from a leader. Running tasks go on, new ones wait.", "其余节点收不到领导者的消息就会发现。运行中的任务继续，新任务等待。";
-    StoryCrashedFollower: "A majority is left, so everything goes on.", "多数节点仍在，一切照常。";
-    StoryStands: "{0} asks for votes.", "{0} 请求投票。";
-    StoryStandsAfter: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
-    StoryStandsAsHeir: "The leader hands over to {0}, which asks for votes at once.", "领导者把领导权移交给 {0}，它立即请求投票。";
-    StoryLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
-    StoryAsksInVain: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
-    StoryAsks: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
-    StoryYes: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
-    StoryLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
-    StoryLeadsAlone: "{0} leads.", "{0} 成为领导者。";
-    StoryWon: "{0} voted for it.", "{0} 投票给它。";
-    StoryMajority: "With its own, that is {0} of {1} votes. ", "加上它自己的一票，共 {1} 票中的 {0} 票。";
-    StoryCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
+    CaptionCrashed: "{0} has crashed.", "{0} 已宕机。";
+    CaptionCrashedLeader: "The others notice when they hear nothing from a leader. Running tasks go on, new ones wait.", "其余节点收不到领导者的消息就会发现。运行中的任务继续，新任务等待。";
+    CaptionCrashedFollower: "A majority is left, so everything goes on.", "多数节点仍在，一切照常。";
+    CaptionStands: "{0} asks for votes.", "{0} 请求投票。";
+    CaptionStandsAfter: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
+    CaptionStandsAsHeir: "The leader hands over to {0}, which asks for votes at once.", "领导者把领导权移交给 {0}，它立即请求投票。";
+    CaptionLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
+    CaptionAsksInVain: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
+    CaptionAsks: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
+    CaptionYes: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
+    CaptionLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
+    CaptionLeadsAlone: "{0} leads.", "{0} 成为领导者。";
+    CaptionWon: "{0} voted for it.", "{0} 投票给它。";
+    CaptionMajority: "With its own, that is {0} of {1} votes. ", "加上它自己的一票，共 {1} 票中的 {0} 票。";
+    CaptionCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
     ListComma: ", ", "、";
     RunAgain: "The run begins again, under this policy.", "已用此策略从头重新运行。";
     LookCloser: "Look closer", "查看细节";
@@ -96,18 +96,18 @@ sections! { $ stage:
 
     {
     // The current status.
-    StandLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
-    StandLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
-    StandDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";
-    StandFrozen: "The leader {0} is paused.", "领导者 {0} 已暂停。";
-    StandMinority: "The leader {0} reaches no majority, so it can commit nothing.", "领导者 {0} 联系不上多数节点，无法提交任何条目。";
-    StandVacant: "No node leads.", "目前没有领导者。";
-    StandNoMajority: "No node reaches a majority, so none can be elected.", "没有节点能联系上多数节点，选不出领导者。";
-    StandCut: "The network is partitioned: {0} one-way links are down.", "网络分区：{0} 条单向链路中断。";
-    StandBusy: "Busy workers: {0} of {1}.", "{1} 个工作节点中有 {0} 个在忙。";
-    StandOneDown: "{0} is down. Busy workers: {1} of the other {2}.", "{0} 已宕机，其余 {2} 个工作节点中有 {1} 个在忙。";
-    StandDown: "{0} of {1} workers are down.", "{1} 个工作节点中有 {0} 个宕机。";
-    StandViolated: "Safety violated: {0} ({1}).", "安全性被违反：{0}（{1}）。";
+    ControlStatusLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
+    ControlStatusLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
+    ControlStatusDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";
+    ControlStatusFrozen: "The leader {0} is paused.", "领导者 {0} 已暂停。";
+    ControlStatusMinority: "The leader {0} reaches no majority, so it can commit nothing.", "领导者 {0} 联系不上多数节点，无法提交任何条目。";
+    ControlStatusVacant: "No node leads.", "目前没有领导者。";
+    ControlStatusNoMajority: "No node reaches a majority, so none can be elected.", "没有节点能联系上多数节点，选不出领导者。";
+    ControlStatusCut: "The network is partitioned: {0} one-way links are down.", "网络分区：{0} 条单向链路中断。";
+    ControlStatusBusy: "Busy workers: {0} of {1}.", "{1} 个工作节点中有 {0} 个在忙。";
+    ControlStatusOneDown: "{0} is down. Busy workers: {1} of the other {2}.", "{0} 已宕机，其余 {2} 个工作节点中有 {1} 个在忙。";
+    ControlStatusDown: "{0} of {1} workers are down.", "{1} 个工作节点中有 {0} 个宕机。";
+    ControlStatusViolated: "Safety violated: {0} ({1}).", "安全性被违反：{0}（{1}）。";
     }
 
     {

@@ -83,11 +83,11 @@ sections! { $ time:
     }
 
     {
-    DeedOpened: "opening a branch", "新建分支";
-    DeedSwitched: "going to another branch", "切换分支";
-    DeedRenamed: "renaming a branch", "重命名分支";
-    DeedDeleted: "deleting a branch", "删除分支";
-    DeedEdited: "another scenario", "更换场景";
+    ActionOpened: "opening a branch", "新建分支";
+    ActionSwitched: "going to another branch", "切换分支";
+    ActionRenamed: "renaming a branch", "重命名分支";
+    ActionDeleted: "deleting a branch", "删除分支";
+    ActionEdited: "another scenario", "更换场景";
     Branches: "Branches", "分支";
     BranchesAction: "Branches: rename, delete, compare", "分支：命名、删除、比较";
     BranchesIntro: "If you change something in the past, a new branch begins, and the old one is kept. Branches are equal up to the first action that differs.", "在过去的时刻执行操作会新建分支，原来的分支仍然保留。各分支在第一个不同的操作之前完全相同。";

@@ -9,7 +9,7 @@ use std::path::Path;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin::SCENARIOS;
-use switchyard::builtin::shown::{Slot, beside, shows};
+use switchyard::builtin::shown::{Slot, neighbours, shows};
 use switchyard::detect::Detection;
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
@@ -59,7 +59,7 @@ fn check<F: Slot>(gaps: &mut Gaps) {
         gaps.require(!name.is_empty() && chinese_summary.ends_with('。'), key, "it has no Chinese");
         let has_chinese_title = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(has_chinese_title);
-        let neighbour_keys: Vec<_> = beside::<F>(index).map(|entry| entry.key).collect();
+        let neighbour_keys: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
         let mut demonstrating = names.filter(|name| shows::<F>(name, key, &neighbour_keys));
         gaps.require(demonstrating.next().is_some(), key, "no built-in scenario would notice one of its neighbours");
     }

@@ -1,8 +1,8 @@
 //! Chinese translations for the resilience policies. The key of a shared parameter lists all its policies, separated by spaces.
 
-use super::Line;
+use super::Translation;
 
-pub(super) const POLICIES: &[Line] = &[
+pub(super) const POLICIES: &[Translation] = &[
     ("queue/lifo", "后进先出", "先运行最新的任务：过载时多数请求仍能按时答复，最早的那些要等到过载结束。"),
     ("retry/none", "不重试", "只尝试一次：每次失败都由调用方承担，但不会增加负载。"),
     ("retry/fixed", "固定间隔", "每次重试前等待同样长的时间：能掩盖短暂的故障，故障持续时却让负载成倍增加。"),
@@ -94,7 +94,7 @@ pub(super) const POLICIES: &[Line] = &[
     ("standby/active_active", "多活", "所有机器都对外服务：无需切换，富余的能力平时还能缩短队列。"),
 ];
 
-pub(super) const PARAMS: &[Line] = &[
+pub(super) const PARAMS: &[Translation] = &[
     ("lifo.above", "切换阈值", "等待的任务不超过这个数时，仍然先来先服务。"),
     (
         "fixed exponential full_jitter equal_jitter decorrelated_jitter hedge.attempts",

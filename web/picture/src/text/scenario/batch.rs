@@ -1,8 +1,8 @@
 //! The scenarios about batch jobs and the shares of teams.
 
-use super::{Line, Text};
+use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[Line] = &[
+pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "mapreduce",
         Text::GroupBatch,

@@ -1,8 +1,8 @@
 //! The scenarios about autoscalers and data.
 
-use super::{Line, Text};
+use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[Line] = &[
+pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "autoscaler-oscillates",
         Text::GroupScaling,

@@ -1,8 +1,8 @@
 //! The scenarios about resilience.
 
-use super::{Line, Text};
+use super::{ScenarioEntry, Text};
 
-pub(super) const LINES: &[Line] = &[
+pub(super) const LINES: &[ScenarioEntry] = &[
     (
         "retry-storm",
         Text::GroupClients,

@@ -8,7 +8,7 @@ use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
 /// Returns the caption at `millis` of a run with this `script`. Messages take 10 ms, and no election timer expires by itself before 10 s.
-/*>>caption_at*/ fn told_at(script: &str, millis: u64) -> StageCaption {
+fn caption_at(script: &str, millis: u64) -> StageCaption {
     let text = format!(
         "version: 1
 until: 20s
@@ -24,7 +24,7 @@ network: {{latency: {{fixed: 10ms}}}}
 
 #[test]
 fn refused_vote_is_reported_with_its_reason() {
-    let shown = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
+    let shown = caption_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
     assert!(shown.text == "n1 asks for votes.", "{shown:?}");
     assert!(shown.detail.contains("log is behind"), "{shown:?}");
 }
@@ -32,25 +32,25 @@ fn refused_vote_is_reported_with_its_reason() {
 #[test]
 fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 1s, crash: w1}, {at: 8s, crash: w2}]";
-    assert_eq!(told_at(script, 1_100).text, "n1 leads: n2 voted for it.");
-    assert!(told_at(script, 8_100).text.starts_with("w2 crashes"));
+    assert_eq!(caption_at(script, 1_100).text, "n1 leads: n2 voted for it.");
+    assert!(caption_at(script, 8_100).text.starts_with("w2 crashes"));
 }
 
 #[test]
 fn forced_timeout_under_a_live_leader_is_not_blamed_on_silence() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 9s, timeout: n3}]";
-    assert_eq!(told_at(script, 9_005).text, "n3 asks for votes.");
-    let lost = told_at(script, 9_200);
+    assert_eq!(caption_at(script, 9_005).text, "n3 asks for votes.");
+    let lost = caption_at(script, 9_200);
     assert!(lost.text == "n3 asked for votes and was not elected.", "{lost:?}");
     assert!(lost.detail.contains("refuses"), "{lost:?}");
-    assert_eq!(told_at(script, 15_000).text, "n1 leads in term 1.");
+    assert_eq!(caption_at(script, 15_000).text, "n1 leads in term 1.");
 }
 
 #[test]
 fn a_majority_is_left_only_where_the_leader_reaches_it() {
     let detail_after = |fault: &str| {
         let script = format!("script: [{{at: 10ms, timeout: n1}}, {fault} {{at: 2s, crash: n2}}]");
-        told_at(&script, 2_100).detail
+        caption_at(&script, 2_100).detail
     };
     assert!(detail_after("").starts_with("A majority is left"));
     assert!(detail_after("{at: 1s, isolate: n3},").contains("reaches no majority"));
@@ -67,7 +67,10 @@ fn safety_violation_stays_in_the_caption() {
     for (at, is_in_first_line) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
         player.seek(at);
         let StageCaption { text, detail } = caption(&player.frame(), Lang::En);
-        assert!(if is_in_first_line { &text } else { &detail }.starts_with("Safety violated: leader completeness"), "{text}");
+        assert!(
+            if is_in_first_line { &text } else { &detail }.starts_with("Safety violated: leader completeness"),
+            "{text}"
+        );
     }
 }
 
@@ -91,7 +94,8 @@ fn has_quorum(view: &View, node: &ControlView) -> bool {
     let site = |node: &ControlView| Site::Control(node.id);
     let is_linked = |other| !view.cuts.iter().any(|cut| [(site(node), other), (other, site(node))].contains(cut));
     let works = |node: &ControlView| ![Health::Crashed, Health::Paused, Health::Removed].contains(&node.health);
-    works(node) && view.control.iter().filter(|peer| works(peer) && is_linked(site(peer))).count() > view.control.len() / 2
+    works(node)
+        && view.control.iter().filter(|peer| works(peer) && is_linked(site(peer))).count() > view.control.len() / 2
 }
 
 /// Returns the phrases of `caption` that contradict the state in `frame`.
@@ -108,8 +112,10 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
         ("The network has healed".to_owned(), view.cuts.is_empty()),
     ];
     for node in &view.control {
-        let is_candidate = matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
-        let has_no_reachable_leader = !view.control.iter().any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
+        let is_candidate =
+            matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;
+        let has_no_reachable_leader =
+            !view.control.iter().any(|peer| leads(peer) && peer.health == Health::Up && view.cuts.is_empty());
         let node_claims = [
             ("leads:", leads(node) && !node.stale && has_quorum(view, node)),
             ("leads in", leads(node) && !node.stale && node.health != Health::Paused),
@@ -128,7 +134,7 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
 }
 
 /// Returns the times to check: evenly spaced over the run, and shortly after each script step.
-/*>>sample_times*/ fn moments(scenario: &Scenario) -> Vec<Time> {
+fn sample_times(scenario: &Scenario) -> Vec<Time> {
     let end = scenario.until.unwrap().0;
     let steps = scenario.script.iter().flat_map(|step| [1_000, 200_000, 400_000].map(|after| step.at.0 + after));
     let mut times: Vec<_> = (0..16).map(|part| end / 16 * part).chain(steps).map(Time).collect();
@@ -143,16 +149,18 @@ fn cluster_captions_match_the_state_and_final_captions_are_unique() {
     let mut endings = Vec::new();
     for (key, _) in builtin::TITLES {
         let scenario = builtin::scenario(key).unwrap();
-        if PictureKind::of(&scenario) != PictureKind::Cluster {
+        if PictureKind::from_scenario(&scenario) != PictureKind::Cluster {
             continue;
         }
         let mut player = player(key);
-        for at in moments(&scenario).into_iter().chain([Time::NEVER]) {
+        for at in sample_times(&scenario).into_iter().chain([Time::NEVER]) {
             player.seek(at);
             let frame = player.frame();
             let StageCaption { text, detail } = caption(&frame, Lang::En);
             let false_claims = contradictions(&frame, &format!("{text} {detail}"));
-            failures.extend(false_claims.into_iter().map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")));
+            failures.extend(
+                false_claims.into_iter().map(|phrase| format!("{key} at {at}: {phrase:?} in {text:?} {detail:?}")),
+            );
         }
         for ending in [Lang::En, Lang::Zh].map(|lang| caption(&player.frame(), lang)) {
             let has_number = ending.text.split(' ').any(|word| word.starts_with(|ch: char| ch.is_ascii_digit()));

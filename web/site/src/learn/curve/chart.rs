@@ -24,12 +24,12 @@ pub struct Series<'a> {
 pub struct Axis<'a> {
     pub label: &'a str,
     /// Whether values are shown as percentages.
-    /*>>is_percentage*/ pub is_share: bool,
+    pub is_percentage: bool,
 }
 
 impl Axis<'_> {
     fn format(&self, value: f64) -> String {
-        if self.is_share { format_trimmed(value * 100.0, 3) + "%" } else { format_trimmed(value, 4) }
+        if self.is_percentage { format_trimmed(value * 100.0, 3) + "%" } else { format_trimmed(value, 4) }
     }
 
     /// Returns labelled ticks at round numbers that span `values` in about 5 steps.

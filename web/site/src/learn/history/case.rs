@@ -42,30 +42,31 @@ pub(super) struct Case {
 
 impl Case {
     pub fn open(source: Source<'_>) -> Result<Self> {
-        let file = |extension| fs::read_to_string(lessons_folder().join(format!("histories/{}.{extension}", source.history)));
+        let file =
+            |extension| fs::read_to_string(lessons_folder().join(format!("histories/{}.{extension}", source.history)));
         let text = file("csv").or_else(|_| file("yaml")).unwrap_or_else(|_| source.history.to_owned());
         let values = (1..).zip(source.values.split(';'));
         let text = values.fold(text, |text, (number, value)| text.replace(&format!("${number}"), value.trim()));
         let (recording, facts, headline) = match text.split(':').next() {
             Some("clock") => clocks::run(&text)?,
             Some("participants") => commit::run(&text)?,
-            _ => return Self::of_laboratory(&text, source),
+            _ => return Self::from_lab_input(&text, source),
         };
         let judged = judge(recording, "")?;
         let headline = Some(headline);
         Ok(Self { judged, view: View::Messages, facts, headline, consistency: String::new(), link: None })
     }
 
-    /*>>from_lab_input*/ fn of_laboratory(text: &str, source: Source<'_>) -> Result<Self> {
+    fn from_lab_input(text: &str, source: Source<'_>) -> Result<Self> {
         let subject = LabInput::open(text).map_err(Error::msg)?;
         let recording = subject.recording().map_err(Error::msg)?.context("it is a scenario of the scheduler")?;
         let judged = judge(recording, source.consistency)?;
         let Recording { history, broken: violation, question, .. } = &judged.recording;
         // For such a run (a security threat, for example), the checker's explanation has no verdict and its headline only counts messages.
         let has_no_violation = history.is_none() && violation.is_none() && question.is_some();
-        let headline =
-            has_no_violation.then(|| Text { en: judged.story(Lang::En).summary, zh: judged.story(Lang::Zh).summary });
-        let holds = has_no_violation.then_some(true).or(judged.story(Lang::En).holds);
+        let headline = has_no_violation
+            .then(|| Text { en: judged.caption(Lang::En).summary, zh: judged.caption(Lang::Zh).summary });
+        let holds = has_no_violation.then_some(true).or(judged.caption(Lang::En).holds);
         let mut facts = Facts::from([("yes".to_owned(), holds == Some(true)), ("no".to_owned(), holds == Some(false))]);
         if let Some(history) = &judged.recording.history {
             let is_answered = history.operations.iter().all(|operation| matches!(operation.outcome, Outcome::Ok(_)));
@@ -93,16 +94,21 @@ impl Case {
     fn fact(&self, claim: &str) -> Result<bool> {
         let recording = &self.judged.recording;
         if let Some(value) = claim.strip_prefix("last returns ") {
-            let last = recording.history.as_ref().and_then(|history| history.operations.last()).context("no operations")?;
+            let last =
+                recording.history.as_ref().and_then(|history| history.operations.last()).context("no operations")?;
             return Ok(matches!(&last.outcome, Outcome::Ok(returned) if returned.to_string() == value));
         }
         if let Some(phrase) = claim.strip_prefix("says ") {
-            let explanation = self.judged.story(Lang::En);
-            return Ok(explanation.facts.iter().chain([&explanation.headline]).any(|sentence| sentence.contains(phrase)));
+            let explanation = self.judged.caption(Lang::En);
+            return Ok(explanation
+                .facts
+                .iter()
+                .chain([&explanation.headline])
+                .any(|sentence| sentence.contains(phrase)));
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
-            None => judge(recording.clone(), claim)?.story(Lang::En).holds.context("the checker cannot tell"),
+            None => judge(recording.clone(), claim)?.caption(Lang::En).holds.context("the checker cannot tell"),
         }
     }
 
@@ -116,7 +122,9 @@ impl Case {
     }
 
     fn headline(&self, lang: Lang) -> String {
-        self.headline.as_ref().map_or_else(|| self.judged.story(lang).headline, |headline| headline.of(lang).to_owned())
+        self.headline
+            .as_ref()
+            .map_or_else(|| self.judged.caption(lang).headline, |headline| headline.get(lang).to_owned())
     }
 
     pub fn verdict(&self, lang: Lang) -> String {
@@ -133,9 +141,11 @@ impl Case {
 
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are omitted for a space-time diagram.
     pub fn reasons(&self, lang: Lang) -> String {
-        let reasons = self.judged.story(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
+        let reasons = self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
         reasons
-            .map(|(question, answer)| format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(&question), escaped(&answer)))
+            .map(|(question, answer)| {
+                format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(&question), escaped(&answer))
+            })
             .collect()
     }
 

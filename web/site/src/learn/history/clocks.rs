@@ -91,7 +91,12 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let compared = [event_index(&spec.compare.0)?, event_index(&spec.compare.1)?];
     let mark = |(index, event): (usize, &Event<'_>)| {
         let severity = if compared.contains(&index) { Severity::Good } else { Severity::Plain };
-        Mark { lane: event.lane, at: index as i64 + 1, text: Text::untranslated(event.label(spec.clock)), tone: severity }
+        Mark {
+            lane: event.lane,
+            at: index as i64 + 1,
+            text: Text::untranslated(event.label(spec.clock)),
+            tone: severity,
+        }
     };
     let message = |&(sent, received): &(usize, Option<usize>)| {
         let from = events[sent].lane;

@@ -69,9 +69,11 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
     ensure!(reachable_states.values().any(|other| *other == disks), "the model has no state {disks:?}");
 
-    let matches_survivors = |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
-    let [may_have_committed, may_have_aborted] = [Record::Commit, Record::Abort]
-        .map(|decision| reachable_states.values().filter(matches_survivors).any(|other| other[COORDINATOR] == Some(decision)));
+    let matches_survivors =
+        |other: &&Disks| nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk);
+    let [may_have_committed, may_have_aborted] = [Record::Commit, Record::Abort].map(|decision| {
+        reachable_states.values().filter(matches_survivors).any(|other| other[COORDINATOR] == Some(decision))
+    });
     let states = reachable_states.len();
     let violations = reachable_states.values().filter(|other| !is_atomic(other)).count();
     let messages = recording.messages.len();
@@ -125,17 +127,20 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
 mod tests {
     use super::*;
 
-    /*>>run_script*/ fn ran(participants: u8, hasty: bool, steps: &str) -> Result<(Recording, Facts, Text)> {
+    fn run_script(participants: u8, hasty: bool, steps: &str) -> Result<(Recording, Facts, Text)> {
         run(&format!("{{participants: {participants}, hasty: {hasty}, steps: '{steps}'}}"))
     }
 
     #[test]
     fn a_commit_takes_four_messages_for_each_participant_and_holds_locks_until_the_decision_arrives() {
-        let (recording, facts, _) = ran(3, false, "deliver, deliver, decide, deliver, deliver").unwrap();
+        let (recording, facts, _) = run_script(3, false, "deliver, deliver, decide, deliver, deliver").unwrap();
         let labels: Vec<_> = recording.messages.iter().map(|message| message.label.as_str()).collect();
         assert_eq!(labels, ["Prepare", "Yes", "Commit", "Ack"].map(|label| [label; 3]).concat());
         let decision_arrival = recording.messages[6].arrived.unwrap();
-        assert_eq!(recording.spans.iter().map(|span| (span.from, span.to)).collect::<Vec<_>>(), [(1, decision_arrival); 3]);
+        assert_eq!(
+            recording.spans.iter().map(|span| (span.from, span.to)).collect::<Vec<_>>(),
+            [(1, decision_arrival); 3]
+        );
         assert!(facts["12 messages"]);
         assert!(facts["RM3 committed"]);
         assert!(facts["safe"]);
@@ -152,7 +157,7 @@ mod tests {
             ("deliver, deliver, decide, deliver RM1, crash TM", "can commit"),
         ];
         for (steps, expected) in cases {
-            let (_, facts, _) = ran(2, false, steps).unwrap();
+            let (_, facts, _) = run_script(2, false, steps).unwrap();
             assert!(facts[expected], "{steps}: {facts:?}");
             assert!(facts["locks held"], "{steps}: {facts:?}");
         }
@@ -166,7 +171,8 @@ mod tests {
             for crash_step in 0..=steps.len() {
                 let before = steps[..crash_step].join(",");
                 let after = "deliver, deliver, decide, timeout, deliver, deliver";
-                let (_, facts, _) = ran(2, false, &format!("{before}, crash {node}, restart {node}, {after}")).unwrap();
+                let (_, facts, _) =
+                    run_script(2, false, &format!("{before}, crash {node}, restart {node}, {after}")).unwrap();
                 let outcome = if crash_step >= commits_from { "committed" } else { "aborted" };
                 let all_agree = facts[&format!("RM1 {outcome}")] && facts[&format!("RM2 {outcome}")];
                 assert!(all_agree, "{node} at {crash_step}: {facts:?}");
@@ -178,7 +184,7 @@ mod tests {
     #[test]
     fn a_commit_on_the_first_yes_breaks_atomicity() {
         for hasty in [false, true] {
-            let (_, facts, _) = ran(2, hasty, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
+            let (_, facts, _) = run_script(2, hasty, "fail RM2, deliver, deliver RM1, decide, deliver").unwrap();
             assert_eq!([facts["atomic"], facts["safe"]], [!hasty; 2]);
         }
     }
@@ -186,7 +192,7 @@ mod tests {
     #[test]
     fn a_step_that_cannot_be_taken_is_an_error() {
         for steps in ["commit", "crash RM3", "crash TM, decide", "restart RM1", "crash TM, crash TM"] {
-            assert!(ran(2, false, steps).is_err(), "{steps}");
+            assert!(run_script(2, false, steps).is_err(), "{steps}");
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
-use crate::learn::question::{radios, skip_button};
 use crate::learn::labels::UiText;
+use crate::learn::question::{radios, skip_button};
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
 use switchyard::scenario::from_text;
@@ -70,7 +70,9 @@ impl Prediction {
             let case = self.case(&choice.values)?;
             correct_choices.extend(case.claims_hold(&choice.when)?.then_some((number, case)));
         }
-        let [(correct_index, case)] = &correct_choices[..] else { bail!("{} choices are right", correct_choices.len()) };
+        let [(correct_index, case)] = &correct_choices[..] else {
+            bail!("{} choices are right", correct_choices.len())
+        };
         let before = self.before.as_deref().map(|values| self.case(values)).transpose()?;
         let before = before.map(|case| case.stills(lang) + &case.transcript(lang)).unwrap_or_default();
         // Do not repeat the picture in the answer if it is already shown above the question.

@@ -5,8 +5,8 @@
 use super::case::{Case, Source};
 use crate::learn::element::escaped;
 use crate::learn::figure::{PHONE_WIDTH, knob_button};
-use crate::learn::lessons_folder;
 use crate::learn::labels::UiText;
+use crate::learn::lessons_folder;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use std::fs;
@@ -61,7 +61,8 @@ fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
         prefixes.into_iter().flat_map(extend).collect()
     });
     let attempts: Vec<_> = combinations.into_iter().map(|chosen| spec.attempt(chosen)).collect::<Result<_>>()?;
-    let solved: Vec<_> = attempts.iter().filter(|attempt| !attempt.met.contains(&false)).map(|attempt| &attempt.chosen[..]).collect();
+    let solved: Vec<_> =
+        attempts.iter().filter(|attempt| !attempt.met.contains(&false)).map(|attempt| &attempt.chosen[..]).collect();
     ensure!(Some(&solved[..]) == puzzle::solutions(key), "the checkers find other solutions of {key}: {solved:?}");
     ensure!(attempts[0].met.contains(&false), "doing nothing solves it");
     Ok((spec, attempts))
@@ -83,12 +84,18 @@ impl PuzzleSpec {
 /// Returns an error in the same cases as [`check`].
 pub fn html(key: &str, lang: Lang) -> Result<String> {
     let (spec, attempts) = judge_all(key)?;
-    let translate = |text: &Words| escaped(text.say(lang.tag()));
+    let translate = |text: &Words| escaped(text.translate(lang.tag()));
     let radio_group = |(number, Choice { say: label, options }): (usize, &Choice)| {
         let group_id = format!("{key}-choice{number}");
-        let options =
-            options.iter().enumerate().map(|(number, (_, name))| knob_button(&group_id, number, name.say(lang.tag())));
-        format!("<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>", translate(label), options.collect::<String>())
+        let options = options
+            .iter()
+            .enumerate()
+            .map(|(number, (_, name))| knob_button(&group_id, number, name.translate(lang.tag())));
+        format!(
+            "<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>",
+            translate(label),
+            options.collect::<String>()
+        )
     };
     let goal = |(goal, is_met): (&Goal, &bool)| {
         let (class, symbol, name) = if *is_met {
@@ -96,7 +103,10 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         } else {
             ("unmet", '✗', lang.pick("not met", "未达成"))
         };
-        format!("<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{symbol}</b> {}</li>", translate(&goal.say))
+        format!(
+            "<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{symbol}</b> {}</li>",
+            translate(&goal.say)
+        )
     };
     let mut goals = String::new();
     let mut pictures = String::new();

@@ -19,7 +19,7 @@ fn pre_vote_a_rejoining_server_disturbs_nobody() {
         cluster.elect(id(0));
         for _ in 0..5 {
             cluster.time_out(id(2));
-            cluster.lose_everything();
+            cluster.drop_all_messages();
         }
         cluster.propose(id(0), 1);
         cluster.settle();
@@ -109,7 +109,7 @@ fn transfer_proposals_wait_until_it_ends_or_times_out() {
     let mut cluster = Cluster::new(3, Params::default());
     cluster.elect(id(0));
     cluster.transfer(id(0), id(2));
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     let refused = cluster.propose(id(0), 1);
     assert!(matches!(refused, Some(Response::Refused { reason: Refusal::Transferring, .. })));
     cluster.fire(id(0), Timer::Transfer);
@@ -221,7 +221,7 @@ fn pipelining_is_bounded() {
         cluster.sent_to(id(1)).iter().map(size).collect()
     };
     assert_eq!(sizes(&cluster), [1; 7]);
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     cluster.fire(id(0), Timer::Heartbeat);
     let mut max_size = 0;
     while !cluster.network.is_empty() {
@@ -268,6 +268,9 @@ fn batching_commands_that_come_together_travel_together() {
     assert_eq!(cluster.network.len(), 2);
     for (request, expected_index) in [(90, 11), (91, 12), (92, 13)] {
         let proposed = cluster.answer(RequestId(request));
-        assert!(matches!(proposed, Some(Response::Proposed { index, .. }) if index == Index(expected_index)), "{proposed:?}");
+        assert!(
+            matches!(proposed, Some(Response::Proposed { index, .. }) if index == Index(expected_index)),
+            "{proposed:?}"
+        );
     }
 }

@@ -72,13 +72,13 @@ fn reply_to_a_stale_append_is_not_mistaken_for_a_current_reply() {
         cluster.propose(id(0), command);
     }
     let late = cluster.network.pop().expect("the last append to the last replica");
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     // Replica 1, which has none of these entries, is elected and overwrites them. Then replica 0 leads again.
     cluster.time_out(id(1));
     cluster.settle();
     cluster.elect(id(0));
     let read = cluster.read(id(0));
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     cluster.deliver(late);
     cluster.settle();
     assert_eq!(cluster.role(id(0)), Role::Leader);

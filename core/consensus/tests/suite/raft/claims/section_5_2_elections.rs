@@ -134,7 +134,7 @@ fn a_candidate_rejects_a_leader_of_an_earlier_term() {
     let mut cluster = Cluster::new(3, Params::paper());
     cluster.elect(id(0));
     cluster.time_out(id(1));
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle_if(|envelope| envelope.to == id(1));
     assert_eq!(cluster.role(id(1)), Role::Candidate);

@@ -101,7 +101,8 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         cluster.time_out(id(0));
         cluster.settle();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
-        let refused = cluster.notes.iter().filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. })).count();
+        let refused =
+            cluster.notes.iter().filter(|(_, reason)| matches!(reason, Why::Voted { granted: false, .. })).count();
         assert_eq!(cluster.role(id(0)), Role::Leader);
         assert_eq!(cluster.term(id(0)), 8);
         assert_eq!(refused, 2);
@@ -123,7 +124,8 @@ fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
         cluster.time_out(id(0));
         cluster.settle();
         assert_eq!(cluster.log(id(1)), cluster.log(id(0)));
-        let is_rejection_by_follower = |(replica, reason): &&_| *replica == id(1) && matches!(reason, Why::AppendRejected { .. });
+        let is_rejection_by_follower =
+            |(replica, reason): &&_| *replica == id(1) && matches!(reason, Why::AppendRejected { .. });
         cluster.notes.iter().filter(is_rejection_by_follower).count()
     };
     assert_eq!(rejections(false), 30);

@@ -57,7 +57,7 @@ fn figure_8() -> Cluster {
     let mut cluster = Cluster::with_disks(disks, params);
     cluster.crash(id(4), 0);
     let leader_role = SettingRole::Leader { matched: vec![(id(1), Index(2))], next: vec![(id(2), Index(2))] };
-    cluster.set(id(0), leader_role, 0);
+    cluster.preset(id(0), leader_role, 0);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle_if(|envelope| {
         let has_term_4_entry = match &envelope.message {
@@ -86,7 +86,7 @@ fn figure_8_c_an_old_entry_on_a_majority_is_not_committed() {
 fn figure_8_d_an_old_entry_on_a_majority_can_be_overwritten() {
     let mut cluster = figure_8();
     cluster.crash(id(0), 0);
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     cluster.restart(id(4));
     // S5 learns the present term by its first, failed, election; S2, S3 and S4 vote for it in the next.
     cluster.time_out(id(4));

@@ -8,7 +8,7 @@ use switchyard_consensus::{
 };
 
 /// Returns a cluster of three voters led by replica 0, plus `spares` replicas that are not members.
-/*>>cluster_with_spares*/ fn grown(spares: usize, params: Params) -> Cluster {
+fn cluster_with_spares(spares: usize, params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     for _ in 0..spares {
         cluster.add_node();
@@ -37,7 +37,7 @@ fn heartbeat(cluster: &mut Cluster, leader: ReplicaId) {
 /// (regardless of whether the entry is committed)."
 #[test]
 fn a_configuration_counts_from_when_it_is_in_the_log() {
-    let mut cluster = grown(2, Params::paper());
+    let mut cluster = cluster_with_spares(2, Params::paper());
     cluster.change(id(0), joint(&[2, 3, 4]));
     let view = cluster.view(id(0));
     assert!(view.membership.is_joint());
@@ -50,7 +50,7 @@ fn a_configuration_counts_from_when_it_is_in_the_log() {
 #[test]
 fn joint_consensus_commits_by_both_majorities() {
     for (connected, commits) in [(vec![0, 1, 2], false), (vec![0, 2, 3, 4], true), (vec![0, 3, 4], false)] {
-        let mut cluster = grown(2, Params::paper());
+        let mut cluster = cluster_with_spares(2, Params::paper());
         let before = cluster.commit(id(0));
         cluster.change(id(0), joint(&[2, 3, 4]));
         for _ in 0..4 {
@@ -79,7 +79,7 @@ fn joint_consensus_elects_by_both_majorities() {
 /// "Once C-old,new has been committed [...] it is now safe for the leader to create a log entry describing C-new."
 #[test]
 fn the_leader_goes_on_to_the_new_configuration() {
-    let mut cluster = grown(2, Params::paper());
+    let mut cluster = cluster_with_spares(2, Params::paper());
     cluster.change(id(0), joint(&[0, 1, 2, 3, 4]));
     cluster.settle();
     heartbeat(&mut cluster, id(0));
@@ -95,7 +95,7 @@ fn the_leader_goes_on_to_the_new_configuration() {
 /// "New servers join the cluster as non-voting members": they get the log and do not count.
 #[test]
 fn learners_get_the_log_and_do_not_count() {
-    let mut cluster = grown(1, Params::paper());
+    let mut cluster = cluster_with_spares(1, Params::paper());
     cluster.change(id(0), Change::AddLearner(id(3)));
     cluster.settle();
     heartbeat(&mut cluster, id(0));
@@ -112,7 +112,7 @@ fn learners_get_the_log_and_do_not_count() {
 #[test]
 fn a_learner_votes_once_it_has_caught_up() {
     let params = Params { catch_up_entries: 0, ..Params::paper() };
-    let mut cluster = grown(1, params);
+    let mut cluster = cluster_with_spares(1, params);
     cluster.change(id(0), Change::AddLearner(id(3)));
     cluster.settle_among(&[0, 1, 2]);
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(3)))), Some(Refusal::NotCaughtUp));
@@ -126,7 +126,7 @@ fn a_learner_votes_once_it_has_caught_up() {
 /// not count itself in majorities."
 #[test]
 fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
-    let mut cluster = grown(0, Params::paper());
+    let mut cluster = cluster_with_spares(0, Params::paper());
     cluster.change(id(0), Change::Remove(id(0)));
     assert_eq!(cluster.role(id(0)), Role::Leader);
     let before = cluster.commit(id(0));
@@ -149,7 +149,7 @@ fn a_leader_outside_the_new_configuration_leads_until_it_is_committed() {
 #[test]
 fn a_removed_server_disturbs_nobody() {
     for leader_stickiness in [true, false] {
-        let mut cluster = grown(0, Params { leader_stickiness, ..Params::paper() });
+        let mut cluster = cluster_with_spares(0, Params { leader_stickiness, ..Params::paper() });
         cluster.change(id(0), Change::Remove(id(2)));
         // Replica 2 never learns that it was removed.
         cluster.settle_among(&[0, 1]);
@@ -164,7 +164,7 @@ fn a_removed_server_disturbs_nobody() {
 /// "It is not safe for [...] servers to switch directly": another change waits until this one is committed.
 #[test]
 fn one_change_at_a_time() {
-    let mut cluster = grown(2, Params::paper());
+    let mut cluster = cluster_with_spares(2, Params::paper());
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(3)))), None);
     assert_eq!(refusal(cluster.change(id(0), Change::AddVoter(id(4)))), Some(Refusal::ChangeInProgress));
     cluster.settle();
@@ -219,9 +219,9 @@ fn a_server_outside_its_latest_configuration_still_campaigns_until_that_is_commi
 /// A configuration that is truncated from the log no longer applies.
 #[test]
 fn a_configuration_that_is_overwritten_is_reverted() {
-    let mut cluster = grown(2, Params::paper());
+    let mut cluster = cluster_with_spares(2, Params::paper());
     cluster.change(id(0), joint(&[0, 3, 4]));
-    cluster.lose_everything();
+    cluster.drop_all_messages();
     cluster.time_out(id(1));
     cluster.settle_among(&[1, 2]);
     assert_eq!(cluster.role(id(1)), Role::Leader);

@@ -4,12 +4,12 @@ use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, disk, id};
 use switchyard_consensus::raft::{Params, Timer, Why};
 use switchyard_consensus::{Change, Flow, Index, Role, Term};
 
-/*>>snapshot_params*/ fn snapshots(interval: u64) -> Params {
+fn snapshot_params(interval: u64) -> Params {
     Params { snapshot_entries: interval, snapshot_chunk_bytes: 30, ..Params::paper() }
 }
 
 /// Returns a cluster whose leader has committed `commands` commands while replica 2 is down.
-/*>>cluster_with_commits*/ fn busy(commands: u32, params: Params) -> Cluster {
+fn cluster_with_commits(commands: u32, params: Params) -> Cluster {
     let mut cluster = Cluster::new(3, params);
     cluster.elect(id(0));
     cluster.crash(id(2), 0);
@@ -26,7 +26,7 @@ use switchyard_consensus::{Change, Flow, Index, Role, Term};
 /// discarded"; "each server takes snapshots independently".
 #[test]
 fn snapshot_replaces_the_log_prefix() {
-    let cluster = busy(25, snapshots(10));
+    let cluster = cluster_with_commits(25, snapshot_params(10));
     for replica in [id(0), id(1)] {
         let view = cluster.view(replica);
         assert_eq!(view.snapshot, Some((Index(20), Term(1))));
@@ -39,7 +39,7 @@ fn snapshot_replaces_the_log_prefix() {
 /// entry following the snapshot", and the vote's comparison.
 #[test]
 fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
-    let mut cluster = busy(9, snapshots(10));
+    let mut cluster = cluster_with_commits(9, snapshot_params(10));
     assert_eq!(cluster.log(id(0)).len(), 0);
     assert_eq!(cluster.view(id(0)).last_index, Index(10));
     cluster.propose(id(0), 9);
@@ -53,7 +53,7 @@ fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
 /// "The leader must occasionally send snapshots to followers that lag behind", "a sequence of chunks".
 #[test]
 fn a_lagging_follower_gets_the_snapshot_in_chunks() {
-    let mut cluster = busy(25, snapshots(10));
+    let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
     for _ in 0..3 {
         cluster.fire(id(0), Timer::Heartbeat);
@@ -71,7 +71,7 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
 /// Lost, doubled and late chunks only cost time.
 #[test]
 fn chunks_may_be_lost_doubled_and_late() {
-    let mut cluster = busy(25, snapshots(10));
+    let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
     let mut late = Vec::new();
     for round in 0..40 {
@@ -97,7 +97,7 @@ fn chunks_may_be_lost_doubled_and_late() {
 /// following the snapshot are still valid and must be retained."
 #[test]
 fn entries_after_the_snapshot_are_retained() {
-    let mut cluster = busy(9, snapshots(10));
+    let mut cluster = cluster_with_commits(9, snapshot_params(10));
     let snapshot = Message::InstallSnapshot {
         term: Term(1),
         last_included_index: Index(10),
@@ -109,7 +109,7 @@ fn entries_after_the_snapshot_are_retained() {
         round: 0,
     };
     for (log, retained) in [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)] {
-        let mut other = Cluster::with_disks(vec![disk(1, &[]), disk(1, &log)], snapshots(0));
+        let mut other = Cluster::with_disks(vec![disk(1, &[]), disk(1, &log)], snapshot_params(0));
         // The snapshot's state comes from another cluster, so only the log is checked.
         other.deliver(crate::raft::cluster::Envelope { from: id(0), to: id(1), message: snapshot.clone() });
         let view = other.view(id(1));
@@ -123,7 +123,7 @@ fn entries_after_the_snapshot_are_retained() {
 /// A snapshot of already committed entries, retransmitted or sent by mistake, changes nothing.
 #[test]
 fn an_old_snapshot_is_ignored() {
-    let mut cluster = busy(25, snapshots(10));
+    let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
     cluster.fire(id(0), Timer::Heartbeat);
     let mut pieces = Vec::new();
@@ -145,7 +145,7 @@ fn an_old_snapshot_is_ignored() {
 /// A restarted replica resumes from its snapshot, whose entries are known to be committed.
 #[test]
 fn a_restart_goes_on_from_the_snapshot() {
-    let mut cluster = busy(25, snapshots(10));
+    let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.crash(id(1), 0);
     cluster.restart(id(1));
     let view = cluster.view(id(1));
@@ -160,7 +160,7 @@ fn a_restart_goes_on_from_the_snapshot() {
 /// "Snapshotting must include the latest configuration in the log as of the last included index."
 #[test]
 fn a_snapshot_has_the_members() {
-    let mut cluster = Cluster::new(3, snapshots(10));
+    let mut cluster = Cluster::new(3, snapshot_params(10));
     let new = cluster.add_node();
     cluster.elect(id(0));
     cluster.change(id(0), Change::AddLearner(new));
@@ -184,7 +184,7 @@ fn a_snapshot_has_the_members() {
 #[test]
 fn trailing_entries_spare_a_snapshot() {
     for (trailing_entries, sent) in [(0, true), (30, false)] {
-        let mut cluster = busy(25, Params { trailing_entries, ..snapshots(10) });
+        let mut cluster = cluster_with_commits(25, Params { trailing_entries, ..snapshot_params(10) });
         cluster.restart(id(2));
         cluster.fire(id(0), Timer::Heartbeat);
         let flows = |cluster: &Cluster| cluster.view(id(0)).peers[1].flow;

@@ -11,10 +11,10 @@ fn leader_is_ready_once_an_entry_of_its_term_is_committed() {
     cluster.time_out(id(0));
     cluster.settle_if(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
     assert_eq!(cluster.role(id(0)), Role::Leader);
-    assert_eq!(cluster.decides.len(), 0);
+    assert_eq!(cluster.ready_leaders.len(), 0);
     cluster.fire(id(0), Timer::Heartbeat);
     cluster.settle();
-    assert_eq!(cluster.decides.clone(), vec![(id(0), Term(2))]);
+    assert_eq!(cluster.ready_leaders.clone(), vec![(id(0), Term(2))]);
     assert_eq!(cluster.commit(id(0)), 2);
 }
 

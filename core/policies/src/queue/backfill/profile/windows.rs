@@ -43,7 +43,7 @@ impl WindowBounds {
         self.0.iter_mut().for_each(|(_, bounds)| drop(bounds.drain(blocks.clone())));
     }
 
-    /*>>for_need*/ fn of(&mut self, need: &Amounts, blocks: usize) -> Option<&mut [Duration]> {
+    fn for_need(&mut self, need: &Amounts, blocks: usize) -> Option<&mut [Duration]> {
         let index = self.0.iter().position(|(other, _)| other == need).unwrap_or(self.0.len());
         if index == self.0.len() {
             if index == NEEDS_MAX || blocks < BLOCKS_MIN {
@@ -80,7 +80,7 @@ impl AvailabilityProfile {
         let last = self.index_at(latest);
         let mut bounds = std::mem::take(&mut self.bounds);
         let search = Search { profile: self, need, length, reserved_from };
-        let start = search.up_to(last, bounds.of(need, self.blocks.len())).or_else(|| search.around(last));
+        let start = search.up_to(last, bounds.for_need(need, self.blocks.len())).or_else(|| search.around(last));
         self.bounds = bounds;
         start
     }
@@ -164,7 +164,8 @@ impl Search<'_> {
                 return None;
             }
             if contents.range.get().is_none_or(|range| !fits(&range.min, self.need))
-                && let Some(skipped) = contents.steps[from..].iter().position(|step| step.at >= finish || !self.fits(step))
+                && let Some(skipped) =
+                    contents.steps[from..].iter().position(|step| step.at >= finish || !self.fits(step))
             {
                 let step = from + skipped;
                 return (contents.steps[step].at < finish).then_some(StepIndex { block, step });
@@ -183,7 +184,7 @@ mod tests {
     use switchyard_base::rng::Rng;
 
     /// Reserves and releases at random, and after each change compares a search with a plain per-microsecond list. `amounts` holds the capacities of two resources.
-    /*>>check_against_plain_list*/ fn search_beside_a_plain_list(seed: u64, amounts: [u64; 2]) {
+    fn check_against_plain_list(seed: u64, amounts: [u64; 2]) {
         const END: u64 = 1_500;
         let mut rng = Rng::stream(seed, "course");
         let capacity = amounts.map(|amount| amount as i64);
@@ -213,7 +214,8 @@ mod tests {
             let length = 1 + rng.below(12) * rng.below(20);
             let latest = now + rng.below(END);
             let reserved_from = if rng.below(2) == 0 { latest } else { Time::NEVER.0 };
-            let fits_from = |start: &u64| (*start..reserved_from.min(start + length)).all(|at| fits(&free[at as usize], &need));
+            let fits_from =
+                |start: &u64| (*start..reserved_from.min(start + length)).all(|at| fits(&free[at as usize], &need));
             let expected = (now..reserved_from.min(latest + 1)).find(fits_from).map(Time);
             let found = profile.earliest_start(&need, Duration(length), Time(latest), Time(reserved_from));
             assert_eq!(found, expected, "seed {seed}, turn {round}");
@@ -224,11 +226,11 @@ mod tests {
 
     #[test]
     fn earliest_start_matches_a_plain_list() {
-        (0..4).for_each(|seed| search_beside_a_plain_list(seed, [4, 2]));
+        (0..4).for_each(|seed| check_against_plain_list(seed, [4, 2]));
     }
 
     #[test]
     fn earliest_start_is_correct_with_more_needs_than_bounds() {
-        search_beside_a_plain_list(0, [NEEDS_MAX as u64, 4]);
+        check_against_plain_list(0, [NEEDS_MAX as u64, 4]);
     }
 }

@@ -18,7 +18,7 @@ pub(in crate::world) struct ContainerCensus<'a> {
 }
 
 impl<'a> ContainerCensus<'a> {
-    /*>>new*/ pub fn of(containers: &'a Containers, setup: &'a [ServiceSetup]) -> Self {
+    pub fn new(containers: &'a Containers, setup: &'a [ServiceSetup]) -> Self {
         let mut by_service = vec![Vec::new(); setup.len()];
         for (container, record) in containers.iter() {
             by_service[record.service.index()].push((container, record));

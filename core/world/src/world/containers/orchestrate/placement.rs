@@ -21,7 +21,7 @@ use switchyard_trace::trace::{Candidate, Verdict};
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
 /// The maximum number of containers that one round places, which is the number of decisions that a `Scheduler` retains.
-/*>>MAX_PLACEMENTS_PER_ROUND*/ pub(super) const ROUND: usize = 1_000;
+pub(super) const MAX_PLACEMENTS_PER_ROUND: usize = 1_000;
 
 /// The key of a pod template: the service, its version, and the node ID plus 1 for a daemon's container, or otherwise 0.
 pub(super) type TemplateKey = (ServiceId, u16, u16);
@@ -50,7 +50,7 @@ pub(super) struct RoundBuilder<'a> {
 
 impl<'a> RoundBuilder<'a> {
     /// Builds a model of the cluster without the `excluded` nodes and their containers.
-    /*>>new*/ pub fn of(world: &'a World, control: ReplicaId, census: &ContainerCensus, excluded: &[NodeId]) -> Self {
+    pub fn new(world: &'a World, control: ReplicaId, census: &ContainerCensus, excluded: &[NodeId]) -> Self {
         let dispatcher = &world.control_nodes[control.index()].dispatcher;
         let included_nodes = || {
             dispatcher
@@ -60,15 +60,17 @@ impl<'a> RoundBuilder<'a> {
                 .filter(|(state, liveness)| !liveness.removed && !excluded.contains(&state.id))
         };
         let attributes = |node: NodeId| &world.workers[node.index()].attributes;
-        let mut taints: Vec<&str> =
-            included_nodes().flat_map(|(state, _)| &attributes(state.id).taints).map(|taint| taint.key.as_str()).collect();
+        let mut taints: Vec<&str> = included_nodes()
+            .flat_map(|(state, _)| &attributes(state.id).taints)
+            .map(|taint| taint.key.as_str())
+            .collect();
         taints.order_by(Ord::cmp);
         taints.dedup();
         let round = PlacementRound { scheduler: Scheduler::default(), nodes: Vec::new(), attempts: 0 };
         let templates = BTreeMap::new();
         let containers = BTreeMap::new();
         let mut builder = Self { world, round, taints, templates, containers };
-        let reservations = &dispatcher.orchestrator.held;
+        let reservations = &dispatcher.orchestrator.reservations;
         for (state, liveness) in included_nodes() {
             let mut node = builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
             // All tasks on a node are modelled as one extra pod, which must not count against the pod limit.

@@ -1,7 +1,7 @@
 //! The reconciliation plan, computed from the ledger alone. It contains the first kind of change that is needed: replica counts, drains, placements, or completed rollouts and drains.
 
 use super::census::ContainerCensus;
-use super::placement::{ComparedNodes, PlacementRound, ROUND, RoundBuilder};
+use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
 use super::rollout;
 use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::view::{ContainerStatus, ProtectedView};
@@ -34,7 +34,7 @@ pub(super) struct ReconcilePlan {
 }
 
 impl ReconcilePlan {
-    /*>>from_changes*/ fn of(changes: Vec<ContainerCommand>) -> Self {
+    fn from_changes(changes: Vec<ContainerCommand>) -> Self {
         let step = |change| Step { change, attempt: None };
         Self { steps: changes.into_iter().map(step).collect(), ..Self::default() }
     }
@@ -43,19 +43,21 @@ impl ReconcilePlan {
 impl World {
     pub(super) fn reconcile_plan(&self, control: ReplicaId) -> ReconcilePlan {
         let ledger = &self.control_nodes[control.index()].ledger;
-        let mut census = ContainerCensus::of(ledger.containers(), &self.setup.services);
+        let mut census = ContainerCensus::new(ledger.containers(), &self.setup.services);
         let is_member = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemon_nodes.iter();
-        census.daemons =
-            daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(is_member).collect())).gather();
+        census.daemons = daemons
+            .map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(is_member).collect()))
+            .gather();
         let changes = if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
         if !changes.is_empty() {
-            return ReconcilePlan::of(changes);
+            return ReconcilePlan::from_changes(changes);
         }
         let (changes, blocked) = self.drains(control, &census);
-        let mut plan = if changes.is_empty() { self.placements(control, &census) } else { ReconcilePlan::of(changes) };
+        let mut plan =
+            if changes.is_empty() { self.placements(control, &census) } else { ReconcilePlan::from_changes(changes) };
         if plan.steps.is_empty() {
-            plan.steps = ReconcilePlan::of(self.milestones(control, &census)).steps;
+            plan.steps = ReconcilePlan::from_changes(self.milestones(control, &census)).steps;
         }
         plan.drain_blockers = Some(blocked);
         plan
@@ -101,7 +103,7 @@ impl World {
         sort_by_key(&mut waiting, |(container, record)| {
             (unsigned_key(-i64::from(priority(record.service))), container.0)
         });
-        let mut builder = RoundBuilder::of(self, control, census, &[]);
+        let mut builder = RoundBuilder::new(self, control, census, &[]);
         // While victims terminate, no container of lower priority may take the capacity that they free.
         let is_preempting = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let mut victims = Vec::new();
@@ -113,7 +115,7 @@ impl World {
             if priority(service) < min_priority {
                 continue;
             }
-            if plan.steps.len() == ROUND {
+            if plan.steps.len() == MAX_PLACEMENTS_PER_ROUND {
                 plan.unplaced = None;
                 break;
             }
@@ -135,15 +137,16 @@ impl World {
             plan.unplaced.get_or_insert_default().push((container, group));
         }
         let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
-        plan.steps.extend(ReconcilePlan::of(victims.into_iter().map(stop).collect()).steps);
+        plan.steps.extend(ReconcilePlan::from_changes(victims.into_iter().map(stop).collect()).steps);
         plan.round = Some(Arc::new(builder.into_round()));
         plan
     }
 
     /// Returns the service of each container on `nodes` for which the scheduler would find no other node.
     pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
-        let census = ContainerCensus::of(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
-        let mut builder = RoundBuilder::of(self, control, &census, nodes);
+        let census =
+            ContainerCensus::new(self.control_nodes[control.index()].ledger.containers(), &self.setup.services);
+        let mut builder = RoundBuilder::new(self, control, &census, nodes);
         let mut unplaced_services = Vec::new();
         for (_, record) in census.containers.iter() {
             let is_movable = record.is_wanted() && !census.setup[record.service.index()].is_daemon();

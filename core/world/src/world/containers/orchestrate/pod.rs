@@ -12,25 +12,25 @@ use switchyard_scenario::constraints::pod_template;
 use switchyard_scenario::{Image, ServiceKind, ServiceSpec};
 
 /// The label that identifies a container's service.
-/*>>SERVICE_LABEL*/ const SERVICE: &str = "service";
+const SERVICE_LABEL: &str = "service";
 /// The labels that identify the version of a Deployment and of other services, respectively.
-/*>>VERSION_LABELS*/ const VERSIONS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
+const VERSION_LABELS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
 /// The taint of a node that takes no new pods.
 const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 /// The namespace of all services.
 pub(in crate::world) const NAMESPACE: &str = "default";
 /// The namespace that keeps tasks separate from services.
-/*>>TASK_NAMESPACE*/ const TASKS: &str = "tasks";
+const TASK_NAMESPACE: &str = "tasks";
 
 /// Builds the pod template of a service. Its image is later replaced with that of a particular version.
 pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Result<PodTemplate, Invalid> {
     let mut labels = spec.labels.clone();
-    labels.entry(SERVICE.to_owned()).or_insert_with(|| spec.name.clone());
+    labels.entry(SERVICE_LABEL.to_owned()).or_insert_with(|| spec.name.clone());
     let mut requests = with_extended(quantities(demand), spec.extended());
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
-    let service_selector = [Requirement::equals(SERVICE, labels[SERVICE].clone())].into_iter().collect();
+    let service_selector = [Requirement::equals(SERVICE_LABEL, labels[SERVICE_LABEL].clone())].into_iter().collect();
     let mut pod = PodTemplate {
         namespace: NAMESPACE.to_owned(),
         containers: vec![Container { image: spec.image.name.clone(), requests, limits: Quantities::new() }],
@@ -56,7 +56,7 @@ pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
 
 /// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any such labels that it already has.
 pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
-    for key in VERSIONS {
+    for key in VERSION_LABELS {
         if version > 0 || !pod.labels.contains_key(key) {
             pod.labels.insert(key.to_owned(), format!("{service}-{version}"));
         }
@@ -71,7 +71,7 @@ pub(super) fn unschedulable_toleration() -> Toleration {
 /// Returns a pod template that represents the resources `held` by all tasks on a node. The pod cannot be preempted.
 pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
     PodTemplate {
-        namespace: TASKS.to_owned(),
+        namespace: TASK_NAMESPACE.to_owned(),
         containers: vec![Container { requests: quantities(held), ..Container::default() }],
         priority: i32::MAX,
         ..PodTemplate::default()
@@ -80,7 +80,7 @@ pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
 
 /// Returns a selector for the containers of the same service as `pod`.
 pub(super) fn same_service(pod: &PodTemplate) -> Selector {
-    [Requirement::equals(SERVICE, pod.labels[SERVICE].clone())].into_iter().collect()
+    [Requirement::equals(SERVICE_LABEL, pod.labels[SERVICE_LABEL].clone())].into_iter().collect()
 }
 
 /// Converts CPU, memory and disk to quantities with the names that Kubernetes manifests use.
@@ -99,7 +99,7 @@ pub(super) fn with_extended(mut quantities: Quantities, extended: &BTreeMap<Stri
 pub(in crate::world) fn image_bytes(image: &Image) -> i64 {
     const LARGEST: f64 = (1_i64 << 52) as f64;
     const BYTES_PER_MIB: f64 = 1_048_576.0;
-(image.size * BYTES_PER_MIB).clamp(0.0, LARGEST) as i64
+    (image.size * BYTES_PER_MIB).clamp(0.0, LARGEST) as i64
 }
 
 /// Restricts `tolerations` to the configured taint `keys`, so that they do not cover nodes that are cordoned or believed to be down. A wildcard toleration becomes one toleration per key.

@@ -11,11 +11,11 @@ use switchyard_base::order::sort_by_key;
 use switchyard_scenario::ServiceKind;
 use switchyard_trace::trace::StopReason;
 
-/*>>ContainerEntry*/ type Listed<'a> = (ContainerId, &'a ContainerRecord);
+type ContainerEntry<'a> = (ContainerId, &'a ContainerRecord);
 
 /// Returns the commands that move one service towards its desired state. `next_id` is the next unused container ID.
 pub(super) fn changes(census: &ContainerCensus, service: usize, next_id: &mut u32) -> Vec<ContainerCommand> {
-    let mut planner = Draft { census, service, next: next_id, changes: Vec::new() };
+    let mut planner = RolloutPlanner { census, service, next_id, changes: Vec::new() };
     match census.setup[service].spec.kind {
         ServiceKind::Job => planner.job(),
         ServiceKind::Daemon => planner.daemon(),
@@ -25,28 +25,28 @@ pub(super) fn changes(census: &ContainerCensus, service: usize, next_id: &mut u3
     planner.changes
 }
 
-/*>>RolloutPlanner*/ struct Draft<'c, 'a> {
+struct RolloutPlanner<'c, 'a> {
     census: &'c ContainerCensus<'a>,
     service: usize,
-    /*>>next_id*/ next: &'c mut u32,
+    next_id: &'c mut u32,
     changes: Vec<ContainerCommand>,
 }
 
-impl<'a> Draft<'_, 'a> {
-    fn all(&self) -> &[Listed<'a>] {
+impl<'a> RolloutPlanner<'_, 'a> {
+    fn all(&self) -> &[ContainerEntry<'a>] {
         &self.census.by_service[self.service]
     }
 
     /// Returns the service's containers that are not being stopped permanently.
-    fn wanted(&self) -> Vec<Listed<'a>> {
+    fn wanted(&self) -> Vec<ContainerEntry<'a>> {
         self.all().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
     }
 
     fn create(&mut self, replica: u16) {
         let version = self.census.containers.services()[self.service].version;
-        let container = ContainerId(*self.next);
+        let container = ContainerId(*self.next_id);
         let service = ServiceId(self.service as u16);
-        *self.next += 1;
+        *self.next_id += 1;
         self.changes.push(ContainerCommand::Create { container, service, replica, version });
     }
 
@@ -69,8 +69,8 @@ impl<'a> Draft<'_, 'a> {
     }
 
     /// Stops up to `count` of the `candidates`: pending ones first, then unready ones, and within each group the newest first.
-    fn stop_some(&mut self, mut candidates: Vec<Listed<'a>>, count: usize, reason: StopReason) {
-        let stop_order = |(container, record): &Listed| {
+    fn stop_some(&mut self, mut candidates: Vec<ContainerEntry<'a>>, count: usize, reason: StopReason) {
+        let stop_order = |(container, record): &ContainerEntry| {
             let rank = if record.node.is_none() {
                 0
             } else if !record.is_ready() {
@@ -102,7 +102,7 @@ impl<'a> Draft<'_, 'a> {
         let present = self.all().len();
         let surge_left = usize::from(desired.saturating_add(surge)).saturating_sub(present);
         self.create_some(missing.min(surge_left as u16));
-        let is_ready = |(_, record): &Listed| record.is_ready();
+        let is_ready = |(_, record): &ContainerEntry| record.is_ready();
         let min_available = usize::from(desired.saturating_sub(unavailable));
         let ready = new.iter().chain(&old).filter(|entry| is_ready(entry)).count();
         let unready_new = new.iter().filter(|entry| !is_ready(entry)).count();
@@ -182,7 +182,7 @@ impl<'a> Draft<'_, 'a> {
     fn job(&mut self) {
         let limit = self.census.setup[self.service].spec.backoff_limit;
         if self.census.containers.services()[self.service].failed {
-            let runs = |(_, record): &Listed| record.is_wanted() && !record.status.is_over();
+            let runs = |(_, record): &ContainerEntry| record.is_wanted() && !record.status.is_over();
             let running = self.all().iter().copied().filter(runs).collect();
             return self.stop_some(running, usize::MAX, StopReason::JobFailed);
         }

@@ -24,7 +24,7 @@ const KINDS: [Kind; 4] = [Kind::Startup, Kind::Health, Kind::Liveness, Kind::Rea
 const READINESS_GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
 
 impl Kind {
-    /*>>settings*/ fn of(self, spec: &ServiceSpec) -> Option<&Health> {
+    fn settings(self, spec: &ServiceSpec) -> Option<&Health> {
         match self {
             Self::Startup => spec.startup.as_ref(),
             Self::Health => spec.health.as_ref(),
@@ -92,16 +92,16 @@ impl ContainerRun {
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let now = self.started;
         let uptime = Duration::ZERO;
-        self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.of(spec).is_none());
+        self.is_starting = self.serves_at > now && READINESS_GATES.iter().all(|kind| kind.settings(spec).is_none());
         if let Some(startup) = &spec.startup {
             return self.checks[Kind::Startup as usize].begin(startup, uptime, now);
         }
-        self.begin_others(spec, uptime, now);
+        self.begin_checks_after_startup(spec, uptime, now);
     }
 
-    /*>>begin_checks_after_startup*/ fn begin_others(&mut self, spec: &ServiceSpec, uptime: Duration, now: Time) {
+    fn begin_checks_after_startup(&mut self, spec: &ServiceSpec, uptime: Duration, now: Time) {
         for kind in &KINDS[1..] {
-            if let Some(health) = kind.of(spec) {
+            if let Some(health) = kind.settings(spec) {
                 self.checks[*kind as usize].begin(health, uptime, now);
             }
         }
@@ -128,7 +128,7 @@ impl ContainerRun {
 
     /// Returns the status of a running container according to its checks.
     pub(super) fn status(&self, spec: &ServiceSpec) -> ContainerStatus {
-        let is_satisfied = |kind: Kind| kind.of(spec).is_none() || self.checks[kind as usize].is_passing;
+        let is_satisfied = |kind: Kind| kind.settings(spec).is_none() || self.checks[kind as usize].is_passing;
         let has_failed = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
         if spec.health.as_ref().is_some_and(has_failed) {
             ContainerStatus::Unhealthy
@@ -161,7 +161,7 @@ impl World {
         hosted.run.hung = true;
         for kind in &KINDS[1..] {
             let check = &mut hosted.run.checks[*kind as usize];
-            if let Some(health) = kind.of(spec).filter(|_| check.is_passing) {
+            if let Some(health) = kind.settings(spec).filter(|_| check.is_passing) {
                 // Checks fall on multiples of the interval after the last one that passed.
                 let elapsed = now.since(check.last_pass_at).0;
                 let interval = health.interval.0;
@@ -180,7 +180,9 @@ impl World {
         let spec = &self.setup.services[hosted.service.index()].spec;
         let run = &mut hosted.run;
         let due = KINDS.into_iter().find(|kind| run.checks[*kind as usize].due() <= now);
-        let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.of(spec)?.clone()))) else { return false };
+        let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.settings(spec)?.clone()))) else {
+            return false;
+        };
         let check = &mut run.checks[kind as usize];
         if check.timeout_at > now && run.hung {
             // The check begins, and the hung container will not answer.
@@ -219,7 +221,7 @@ impl World {
         check.is_passing |= check.passes >= health.successes;
         check.next = if check.is_passing { Time::NEVER } else { now + health.interval };
         if kind == Kind::Startup && check.is_passing {
-            hosted.run.begin_others(spec, uptime, now);
+            hosted.run.begin_checks_after_startup(spec, uptime, now);
         }
         let status = hosted.run.status(spec);
         if status == before {

@@ -25,8 +25,12 @@ impl World {
         let now = self.now;
         let HostedContainer { service, replica, version, attempt, restarts, total_failures, .. } = *hosted;
         let setup = &self.setup.services[service.index()];
-        let failure_model =
-            self.services.get(service, version).failure_model.as_ref().filter(|failure_model| total_failures < failure_model.times);
+        let failure_model = self
+            .services
+            .get(service, version)
+            .failure_model
+            .as_ref()
+            .filter(|failure_model| total_failures < failure_model.times);
         let fails_at = failure_model.map_or(Time::NEVER, |failure_model| {
             let mut rng = self.services.failure_rng(&setup.spec.name, replica, attempt, restarts);
             now + failure_model.after.sample(&mut rng)
@@ -67,7 +71,7 @@ impl World {
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let run = &hosted.run;
         let end = if self.setup.services[hosted.service.index()].is_job() {
-            run.since + worker.own_server.time_for(run.remaining)
+            run.since + worker.host_server.time_for(run.remaining)
         } else {
             Time::NEVER
         };
@@ -86,11 +90,12 @@ impl World {
         let version = hosted.version;
         let run = hosted.run;
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.own_server.time_for(run.remaining) <= now {
+        if is_job && run.since + worker.host_server.time_for(run.remaining) <= now {
             return self.on_container_exit(node, container, Exit::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
-            let failure_mode = self.services.get(service, version).failure_model.as_ref().map(|failure_model| failure_model.how);
+            let failure_mode =
+                self.services.get(service, version).failure_model.as_ref().map(|failure_model| failure_model.how);
             let Some(hosted) = self.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
             if failure_mode == Some(Failure::Exit) {

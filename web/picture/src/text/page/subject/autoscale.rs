@@ -52,7 +52,7 @@ sections! { $ autoscale_picture:
     AutoscaleWarming: "warming", "预热中";
     AutoscaleBackingOff: "back-off", "退避中";
     AutoscaleFailing: "failing", "检查失败";
-    AutoscaleNoRoom: "fits nowhere", "无处可放";
+    AutoscaleNoCapacity: "fits nowhere", "无处可放";
     AutoscaleToGo: "{0} to go", "还需 {0}";
     AutoscaleOnOrder: "requested", "已申请";
     AutoscaleDraining: "draining", "排空中";

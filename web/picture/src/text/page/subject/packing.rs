@@ -13,8 +13,8 @@ sections! { $ packing_picture:
     PackingPrice: "${0}/h", "${0}/时";
     PackingSpeed: "speed {0}", "速度 {0}";
     PackingStranded: "{0} stranded", "碎片 {0}";
-    PackingMisfit: "{0} won't fit", "{0} 放不下";
-    PackingMisfitShort: "won't fit", "放不下";
+    PackingNoFit: "{0} won't fit", "{0} 放不下";
+    PackingNoFitShort: "won't fit", "放不下";
     PackingHeld: "held, idle", "占而不用";
     PackingNeeds: "needs {0}", "需要 {0}";
     PackingOverTime: "Processors over time", "处理器占用随时间的变化";

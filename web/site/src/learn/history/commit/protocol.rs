@@ -19,7 +19,7 @@ use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, 
 pub const COORDINATOR: usize = 0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>MessageKind*/ enum Kind {
+enum MessageKind {
     Prepare,
     Yes,
     No,
@@ -52,9 +52,9 @@ pub struct Protocol {
     /// Whether to inject a bug: the coordinator commits on the first Yes.
     commits_early: bool,
     /// The votes and acknowledgements in the coordinator's memory, with their senders.
-    replies: Vec<(usize, Kind)>,
+    replies: Vec<(usize, MessageKind)>,
     /// The undelivered messages, each with its index into `recording.messages`.
-    in_flight: Vec<(usize, Kind)>,
+    in_flight: Vec<(usize, MessageKind)>,
     now: i64,
 }
 
@@ -66,7 +66,7 @@ impl Protocol {
         let mut run = Self { nodes, recording, commits_early, replies: Vec::new(), in_flight: Vec::new(), now: 1 };
         run.participants().for_each(|lane| run.lock(lane, text!("locks its data", "给数据加锁")));
         run.now += 1;
-        run.participants().for_each(|lane| run.send(COORDINATOR, lane, Kind::Prepare));
+        run.participants().for_each(|lane| run.send(COORDINATOR, lane, MessageKind::Prepare));
         for step in script.split(',') {
             run.tick();
             run.step(step).with_context(|| format!("the step {step:?}"))?;
@@ -89,7 +89,10 @@ impl Protocol {
     /// Sets the clock to one past the last recorded event, so that steps with no visible effect take no time.
     fn tick(&mut self) {
         let Recording { marks, messages, .. } = &self.recording;
-        let times = messages.iter().map(|message| message.arrived.unwrap_or(message.sent)).chain(marks.iter().map(|mark| mark.at));
+        let times = messages
+            .iter()
+            .map(|message| message.arrived.unwrap_or(message.sent))
+            .chain(marks.iter().map(|mark| mark.at));
         self.now = times.max().unwrap_or_default() + 1;
     }
 
@@ -106,7 +109,10 @@ impl Protocol {
             "fail" => lanes.into_iter().for_each(|lane| self.nodes[lane].cannot_commit = true),
             "crash" => lanes.into_iter().for_each(|lane| self.crash(lane)),
             "restart" => lanes.into_iter().for_each(|lane| self.restart(lane)),
-            "deliver" => self.take_messages(&lanes).into_iter().for_each(|(message_index, kind)| self.receive(message_index, kind)),
+            "deliver" => self
+                .take_messages(&lanes)
+                .into_iter()
+                .for_each(|(message_index, kind)| self.receive(message_index, kind)),
             "decide" | "timeout" => {
                 ensure!(!self.nodes[COORDINATOR].is_down, "the coordinator is down");
                 let needed = if self.commits_early { 1 } else { self.participants().len() };
@@ -116,8 +122,8 @@ impl Protocol {
                         self.mark(COORDINATOR, text!("times out", "等待超时"), Severity::Fault);
                         self.decide(Record::Abort);
                     }
-                    _ if self.count(Kind::No) > 0 => self.decide(Record::Abort),
-                    _ if self.count(Kind::Yes) >= needed => self.decide(Record::Commit),
+                    _ if self.count(MessageKind::No) > 0 => self.decide(Record::Abort),
+                    _ if self.count(MessageKind::Yes) >= needed => self.decide(Record::Commit),
                     _ => {}
                 }
             }
@@ -126,35 +132,35 @@ impl Protocol {
         Ok(())
     }
 
-    fn receive(&mut self, message_index: usize, kind: Kind) {
+    fn receive(&mut self, message_index: usize, kind: MessageKind) {
         let Message { from, to, .. } = self.recording.messages[message_index];
         self.recording.messages[message_index].arrived = Some(self.now);
         match kind {
-            Kind::Prepare if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() => {
+            MessageKind::Prepare if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() => {
                 self.finish(to, Record::Abort);
-                self.send(to, COORDINATOR, Kind::No);
+                self.send(to, COORDINATOR, MessageKind::No);
             }
-            Kind::Prepare => {
+            MessageKind::Prepare => {
                 self.nodes[to].disk = Some(Record::Prepared);
                 self.mark(to, text!("writes Prepared to disk", "把 Prepared 写入磁盘"), Severity::Plain);
-                self.send(to, COORDINATOR, Kind::Yes);
+                self.send(to, COORDINATOR, MessageKind::Yes);
             }
-            Kind::Commit | Kind::Abort => {
-                self.finish(to, if kind == Kind::Commit { Record::Commit } else { Record::Abort });
-                self.send(to, COORDINATOR, Kind::Ack);
+            MessageKind::Commit | MessageKind::Abort => {
+                self.finish(to, if kind == MessageKind::Commit { Record::Commit } else { Record::Abort });
+                self.send(to, COORDINATOR, MessageKind::Ack);
             }
-            Kind::Ask => self.send_decision(from),
-            Kind::Yes | Kind::No | Kind::Ack if self.replies.contains(&(from, kind)) => {}
-            Kind::Yes | Kind::No | Kind::Ack => {
+            MessageKind::Ask => self.send_decision(from),
+            MessageKind::Yes | MessageKind::No | MessageKind::Ack if self.replies.contains(&(from, kind)) => {}
+            MessageKind::Yes | MessageKind::No | MessageKind::Ack => {
                 self.replies.push((from, kind));
-                if kind == Kind::Ack && self.count(kind) == self.participants().len() {
+                if kind == MessageKind::Ack && self.count(kind) == self.participants().len() {
                     self.mark(COORDINATOR, text!("has every Ack", "收齐 Ack"), Severity::Plain);
                 }
             }
         }
     }
 
-    fn count(&self, kind: Kind) -> usize {
+    fn count(&self, kind: MessageKind) -> usize {
         self.replies.iter().filter(|(_, received)| *received == kind).count()
     }
 
@@ -168,8 +174,8 @@ impl Protocol {
     /// Sends the coordinator's decision to `to`, if there is one.
     fn send_decision(&mut self, to: usize) {
         match self.nodes[COORDINATOR].disk {
-            Some(Record::Commit) => self.send(COORDINATOR, to, Kind::Commit),
-            Some(Record::Abort) => self.send(COORDINATOR, to, Kind::Abort),
+            Some(Record::Commit) => self.send(COORDINATOR, to, MessageKind::Commit),
+            Some(Record::Abort) => self.send(COORDINATOR, to, MessageKind::Abort),
             _ => {}
         }
     }
@@ -211,7 +217,7 @@ impl Protocol {
             (_, None) => self.finish(lane, Record::Abort),
             (_, Some(Record::Prepared)) => {
                 self.lock(lane, text!("finds Prepared, locks again", "读到 Prepared，重新加锁"));
-                self.send(lane, COORDINATOR, Kind::Ask);
+                self.send(lane, COORDINATOR, MessageKind::Ask);
             }
             _ => {}
         }
@@ -228,7 +234,7 @@ impl Protocol {
         }
     }
 
-    fn send(&mut self, from: usize, to: usize, kind: Kind) {
+    fn send(&mut self, from: usize, to: usize, kind: MessageKind) {
         if !self.nodes[to].is_down {
             self.in_flight.push((self.recording.messages.len(), kind));
         }
@@ -236,7 +242,7 @@ impl Protocol {
     }
 
     /// Removes and returns the in-flight messages from or to `lanes`, or all of them if `lanes` is empty.
-    fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, Kind)> {
+    fn take_messages(&mut self, lanes: &[usize]) -> Vec<(usize, MessageKind)> {
         let (taken, remaining) = take(&mut self.in_flight).into_iter().partition(|(message_index, _)| {
             let Message { from, to, .. } = &self.recording.messages[*message_index];
             lanes.is_empty() || lanes.contains(from) || lanes.contains(to)
