@@ -13,6 +13,7 @@ pub mod licences;
 pub mod server;
 pub mod browser;
 pub mod checks;
+mod doc_comments;
 pub mod lint;
 pub mod test;
 pub mod summary;

@@ -6,6 +6,7 @@ use anyhow::Result;
 
 use crate::{
     checks::Checks,
+    doc_comments,
     programs::{Program, target},
     tools::{self, WASM},
     workspace::Workspace,
@@ -25,6 +26,8 @@ const PROJECTS: [(&str, &str); 3] = [
 /// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole core in wasm, and the `peers` packages that compare it with other implementations.
 pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
+        let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
+        checks.step("the openings of doc comments", || doc_comments::check(&folders));
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
             let package = workspace.named(name)?;
